@@ -1,5 +1,8 @@
 package io.omerta.protocol.transaction;
 
+import static io.omerta.protocol.transaction.MoneyHarness.HOUR;
+import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
+
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.envelope.Sealing;
 import io.omerta.protocol.host.Input;
@@ -7,12 +10,15 @@ import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import java.util.List;
 import java.util.Objects;
 
 /** Says in a session of version 2 what no honest program says, under any peer's signature. */
@@ -51,6 +57,84 @@ final class MoneyForge {
         Value micros = new Value.Int(total);
         Struct changed = Forge.changed(Forge.changed(like, "lock", lock), "total", micros);
         return Forge.changed(changed, "signature", sign(account, "receipt", lock, micros));
+    }
+
+    /** A message or a statement, with the names of its fields between blanks. */
+    static Struct struct(String name, String fields, Value... values) {
+        return Struct.of(StructShape.of(name, List.of(fields.split(" "))), values);
+    }
+
+    Struct receipt(int account, Value lock, long total) {
+        Value micros = new Value.Int(total);
+        return struct(
+                "Receipt", "lock total signature", lock, micros, sign(identity(account), "receipt", lock, micros));
+    }
+
+    /** Lets meters sign for the next hour. */
+    Struct away(int account, Value lock, long limitMicros) {
+        Value limit = new Value.Int(limitMicros);
+        Value until = new Value.Timestamp(harness.nowMillis() + 1_000 * HOUR);
+        Value none = new Value.Int(0);
+        Value signature = sign(identity(account), "away", lock, limit, until, none, none);
+        return struct("Away", "lock limit until served ahead signature", lock, limit, until, none, none, signature);
+    }
+
+    /** A meter's total, for a machine of which the provider says that it has run for a day. */
+    Struct total(int meter, Value lock, long micros) {
+        Value count = new Value.Int(24_000 * HOUR);
+        Value answered = struct(
+                "MachineCount", "lock count signature", lock, count, sign(identity(PROVIDER), "count", lock, count));
+        Value total = new Value.Int(micros);
+        Value signature = sign(identity(meter), "meter", lock, total, hash(answered));
+        return struct(
+                "MeterTotal",
+                "lock meter total answered signature",
+                lock,
+                harness.peer(meter),
+                total,
+                answered,
+                signature);
+    }
+
+    /** The same total of three meters. */
+    Struct metered(int account, Value lock, long micros) {
+        Value totals = ValueList.of(total(2, lock, micros), total(3, lock, micros), total(4, lock, micros));
+        return struct("MeteredReceipt", "away totals", away(account, lock, micros), totals);
+    }
+
+    /** A closing for nothing. */
+    Struct closing(int provider, Value lock) {
+        Value total = new Value.Int(0);
+        Value none = Value.Absent.INSTANCE;
+        return struct(
+                "Closing",
+                "lock total receipt metered signature",
+                lock,
+                total,
+                none,
+                none,
+                sign(identity(provider), "closing", lock, total));
+    }
+
+    Struct machineState(Value lock, long countSeconds, boolean isRunning, Value metered) {
+        return struct(
+                "MACHINE_STATE",
+                "lock count running machine tunnel_key endpoint metered",
+                lock,
+                new Value.Int(1_000 * countSeconds),
+                new Value.Bool(isRunning),
+                harness.provider().compute.machine.peerId(),
+                ByteString.of(new byte[] {1}),
+                new Text("10.0.0.1:51820"),
+                metered);
+    }
+
+    private NodeIdentity identity(int peer) {
+        return harness.peers.get(peer).identity;
+    }
+
+    void send(String transaction, Hash session, int author, int to, String role, Struct body) {
+        send(transaction, session, identity(author), to, role, body);
     }
 
     /** Sends a payload to a role of a peer; it arrives at once. */
