@@ -35,10 +35,11 @@ record Mutant(String path, Kind kind, Span place, String replacement, String sta
                 place.source().name(), text.substring(0, place.start()) + replacement + text.substring(place.end()));
     }
 
-    /** File, line and change, on one line. */
+    /** File, line, column and change, on one line. */
     @Override
     public String toString() {
-        return path + ":" + place.startPosition().line() + " " + kind + ": " + shown(place.text())
+        return path + ":" + place.startPosition().line() + ":"
+                + place.startPosition().column() + " " + kind + ": " + shown(place.text())
                 + (replacement.isEmpty() ? "" : " => " + shown(replacement));
     }
 

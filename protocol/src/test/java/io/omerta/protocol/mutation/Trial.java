@@ -1,6 +1,8 @@
 package io.omerta.protocol.mutation;
 
 import io.omerta.protocol.transaction.MutantTrial;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -13,13 +15,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Puts mutants to the tests, each until one fails. Changes of neighbouring lines are mostly found by the same tests: those
- * that have killed the nearest mutants are tried first.
+ * that have killed the nearest mutants are tried first, and quick ones before slow ones.
  */
 final class Trial {
     /** Where a mutant was killed. */
     private record Kill(String path, int line) {}
 
     private static final String MONEY = "money.";
+
+    /** Lines: a kill that is nearer, or farther, says no more about a test. */
+    private static final int NEAR = 3;
+
+    private static final int FAR = 200;
+
+    /** Of a test that has not passed yet. */
+    private static final long USUAL_MILLIS = 20;
+
+    /** Slower tests are left out, for a first look. */
+    private static final long SLOWEST_MILLIS = Long.getLong("omerta.mutation.slowest", Long.MAX_VALUE);
+
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    /** The least processor time in which each test has passed. */
+    private final Map<String, Long> millis = new LinkedHashMap<>();
 
     private final Map<String, List<Kill>> kills = new LinkedHashMap<>();
 
@@ -90,12 +108,16 @@ final class Trial {
             order.removeIf(test -> test.startsWith(MONEY)
                     && !visited.getOrDefault(test, Set.of()).contains(state));
         }
-        order.sort(Comparator.comparingInt(test -> distance(test, mutant.path(), line)));
+        order.removeIf(test -> millis.getOrDefault(test, 0L) > SLOWEST_MILLIS);
+        order.sort(Comparator.comparingLong(
+                test -> (NEAR + distance(test, mutant.path(), line)) * (1 + millis.getOrDefault(test, USUAL_MILLIS))));
         for (String test : order) {
+            long begun = THREADS.getCurrentThreadCpuTime();
             if (shipped.fails(test)) {
                 remember(new Verdict(mutant, test));
                 return test;
             }
+            millis.merge(test, (THREADS.getCurrentThreadCpuTime() - begun) / 1_000_000, Math::min);
         }
         return "";
     }
@@ -105,8 +127,7 @@ final class Trial {
         return kills.getOrDefault(test, List.of()).stream()
                 .filter(kill -> kill.path().equals(path))
                 .mapToInt(kill -> Math.abs(kill.line() - line))
-                .min()
-                .orElse(Integer.MAX_VALUE);
+                .reduce(FAR, Math::min);
     }
 
     /** The transactions and their tests as one loader sees them. */

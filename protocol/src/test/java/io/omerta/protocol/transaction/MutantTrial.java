@@ -95,7 +95,12 @@ public final class MutantTrial {
                 List.of(MoneyRulesTest.class, HostileMoneyTest.class, MoneyTheftTest.class));
         TESTS.put(
                 ShippedTransactions.METERING,
-                List.of(MoneyRulesTest.class, HostileMoneyTest.class, MoneyNapsTest.class, MoneyTheftTest.class));
+                List.of(
+                        MoneyRulesTest.class,
+                        HostileMoneyTest.class,
+                        MoneyAcrossSessionsTest.class,
+                        MoneyNapsTest.class,
+                        MoneyTheftTest.class));
         TESTS.put(ShippedTransactions.CLOSING, List.of(MoneyRulesTest.class, MoneyTheftTest.class));
         TESTS.put(ShippedTransactions.WORDS, List.of(MoneyRulesTest.class, MoneyNapsTest.class));
     }
@@ -210,7 +215,7 @@ public final class MutantTrial {
         try {
             return !question.call();
         } catch (Exception | AssertionError failed) {
-            return true;
+            return isFailure(failed);
         }
     }
 
