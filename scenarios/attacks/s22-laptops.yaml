@@ -3,18 +3,18 @@ schema_version: 2
 name: s22-laptops
 title: Everybody sleeps for 16 hours a day, and a rival is shown afterwards
 description: |
-  Of forty peers four are always on; the others are awake for eight hours a day, each at hours of its own. One sells for 16
-  credits; the buyer shows a rival of its lock 61 minutes, 5 hours or 2 days later. Most peers were asleep when the lock was
-  made. One of the 21 whom each asks lies. A day later the provider wants to spend what it has earned.
+  Forty peers are awake for eight hours a day, each at hours of its own. One sells for 16 credits; the buyer shows a rival of its
+  lock 61 minutes, 5 hours or 2 days later. Most peers were asleep when the lock was made. The buyer and one more of those whom each
+  asks lie, and never sleep. A day later the provider wants to spend what it has earned.
 replications: 50
 attack:
   id: S22
-  attacker: an account with 17 credits, and one of 21 acquaintances of everybody
+  attacker: an account with 17 credits, and a friend; everybody has dealt with both
   idea: |
     Who has slept hears both locks at once, and cannot tell which was first.
   defence: |
-    Who has slept asks those with whom it has dealt, and believes them for the sum at stake. This is no certainty: one in
-    ten may refuse.
+    Who has slept asks those with whom it has dealt, keeps what most of them say if they are a fifth of all, and tells it to those who
+    wake later. This is no certainty: who meets too few refuses.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:
@@ -34,7 +34,6 @@ workload:
   waits: false
   news: {within: 30 s}
   awake_hours: 8
-  always_on: 0.1
   attack:
     accounts: [{name: thief, money: 17 cr, dealt: 20 cr}, {name: liar, dealt: 20 cr}]
     moves:

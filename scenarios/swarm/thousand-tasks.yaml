@@ -6,8 +6,8 @@ description: |
   hours and off for some, and what runs on it is gone when it goes. How long does the job take, what does it cost, and how much work is lost, if tasks begin
   anew, and if their state is saved every five minutes? A replication takes a minute or two.
 
-  The property bounded-losses does not hold while half of the peers are away: some that come back have not heard of every lock, and would not take that money
-  until they have asked.
+  Computers that come back ask the others what they have missed. A provider that goes in the middle of a session loses what it has served since
+  its keepers last had a receipt: books.unpaid.
 replications: 3
 duration: 3 d
 x-homes: &homes [

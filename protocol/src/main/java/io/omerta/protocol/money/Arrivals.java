@@ -41,7 +41,7 @@ final class Arrivals {
         return last == null || last.known().account().equals(lock.account());
     }
 
-    HeardLock enter(MoneyLock lock, long at) {
+    HeardLock enter(MoneyLock lock, long at, long claimsUntilSeconds) {
         HeardLock heard = records.named(lock.id());
         heard.enter(records.shared(lock, heard), at);
         MoneyAccount account = records.account(lock.account());
@@ -55,8 +55,8 @@ final class Arrivals {
             heard.rival = before.next;
             before.next = heard;
         }
-        own.open(heard);
-        firm.open(heard);
+        own.open(heard, claimsUntilSeconds);
+        firm.open(heard, claimsUntilSeconds);
         return heard;
     }
 

@@ -24,6 +24,7 @@ public final class Books {
 
     private final Arrivals arrivals;
     private final Folding folding;
+    private final Missed missed;
     private long heardSeconds = Long.MIN_VALUE / 2;
 
     public Books(MoneyTerms terms) {
@@ -32,6 +33,7 @@ public final class Books {
         this.firm = new Layer(records, 2);
         this.arrivals = new Arrivals(records, own, firm);
         this.folding = new Folding(records, own, firm);
+        this.missed = new Missed(records, own);
     }
 
     public MoneyTerms terms() {
@@ -70,12 +72,24 @@ public final class Books {
      * @return whether there was anything new in it; if not, nothing has changed
      */
     public boolean hear(MoneyLock lock, Collection<PeerId> signers, long seconds) {
+        return hear(lock, signers, seconds, lock.deadlineSeconds());
+    }
+
+    /**
+     * Hears a lock where claims travel only behind their lock: however late it comes, they have an hour to follow before the rest goes
+     * back to the owner.
+     */
+    public boolean hearBeforeClaims(MoneyLock lock, Collection<PeerId> signers, long seconds) {
+        return hear(lock, signers, seconds, Math.max(seconds, lock.deadlineSeconds()));
+    }
+
+    private boolean hear(MoneyLock lock, Collection<PeerId> signers, long seconds, long claimsUntilSeconds) {
         HeardLock known = records.known(lock.id());
         if (known == null && !arrivals.mayFollow(lock)) {
             return false;
         }
         long at = heardAt(seconds);
-        HeardLock heard = known == null ? arrivals.enter(lock, at) : known;
+        HeardLock heard = known == null ? arrivals.enter(lock, at, claimsUntilSeconds) : known;
         boolean news = known == null;
         for (PeerId signer : signers) {
             news |= heard.sign(signer, at);
@@ -130,6 +144,27 @@ public final class Books {
         folding.open(opening);
     }
 
+    /**
+     * Takes for good what a {@link Jury} has found of a lock. It counts then, but does not become firm by that.
+     *
+     * @return whether anything has changed
+     */
+    public boolean adopt(Hash id, Word word) {
+        HeardLock lock = records.known(id);
+        return lock != null && missed.adopt(lock, word);
+    }
+
+    /** Adds to an account, or takes from it, what a {@link Jury} has found of locks that nobody holds any more. */
+    public void correct(PeerId name, long micros) {
+        own.correct(records.account(name), micros);
+        firm.correct(records.account(name), micros);
+    }
+
+    /** What a lock costs now besides its amount. */
+    public long chargeMicros(MoneyLock lock) {
+        return records.chargeMicros(lock);
+    }
+
     /** Whether the money behind a lock was firm when it came; empty as long as this is not settled. */
     public Optional<Boolean> isBacked(Hash id) {
         HeardLock lock = records.known(id);
@@ -178,7 +213,7 @@ public final class Books {
         return Math.max(records.settledSeconds, heardSeconds);
     }
 
-    /** What counts by this peer's own hearing, after an hour. */
+    /** What counts after an hour, by this peer's own hearing and by what it has adopted. */
     public Settled own() {
         return own;
     }
@@ -265,18 +300,19 @@ public final class Books {
         return rivals(next).size();
     }
 
-    /** Locks that have been known for an hour, but not to a peer that was awake all through: it may have missed a rival. */
+    /** Locks of which those who were awake may know more: this peer slept, and has not settled them since. */
     public List<MoneyLock> missed() {
-        List<MoneyLock> missed = new ArrayList<>();
-        for (HeardLock lock : records.locks.values()) {
-            if (lock.lock != null
-                    && lock.isWhole()
-                    && lock.sinceSeconds + MoneyTerms.HOUR <= nowSeconds()
-                    && records.naps.over(lock.sinceSeconds, MoneyTerms.HOUR) > nowSeconds()) {
-                missed.add(lock.lock);
-            }
-        }
-        return missed;
+        long now = nowSeconds();
+        return records.locks.values().stream()
+                .filter(lock -> missed.is(lock, now))
+                .map(HeardLock::known)
+                .toList();
+    }
+
+    /** Whether a lock is one of {@link #missed}. */
+    public boolean isMissed(Hash id) {
+        HeardLock lock = records.known(id);
+        return lock != null && missed.is(lock, nowSeconds());
     }
 
     /** Whether another lock has been heard that follows the same one as this. */

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * not with what has ever happened.
  */
 final class Folding {
-    /** A lock is kept for a day after everything about it was settled, for those who ask. */
-    private static final long KEPT_SECONDS = MoneyTerms.HOUR + MoneyTerms.DAY;
 
     private final Records records;
     private final Layer own;
@@ -45,7 +43,7 @@ final class Folding {
             boolean isOpen = lock.afterHour.quiet
                     || !lock.isWhole()
                     || records.holdsStamp(lock.known())
-                    || lock.known().deadlineSeconds() + KEPT_SECONDS > records.settledSeconds;
+                    || lock.known().keptUntilSeconds() > records.settledSeconds;
             if (isOpen) {
                 return;
             }
@@ -73,7 +71,7 @@ final class Folding {
                 boolean isOver = lock.afterHour.over
                         && lock.firm.over
                         && account.afterHour.last != lock
-                        && lock.known().deadlineSeconds() + KEPT_SECONDS <= records.settledSeconds;
+                        && lock.known().keptUntilSeconds() <= records.settledSeconds;
                 boolean isFirm = lock.firm.counts && account.firm.last != lock || account.firm.isEnded;
                 // What is not firm by then was contested and never will be. As long, its stamp bounds how many there
                 // are.
@@ -107,6 +105,9 @@ final class Folding {
         ArrayDeque<HeardLock> line = new ArrayDeque<>(List.of(first));
         for (HeardLock lock = line.poll(); lock != null; lock = line.poll()) {
             records.locks.remove(lock.id);
+            // Hours of it that still run change no balance.
+            lock.afterHour.counts = false;
+            lock.firm.counts = false;
             for (HeardLock next = lock.next; next != null; next = next.rival) {
                 line.add(next);
             }

@@ -7,7 +7,7 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a peer makes of its own hearing alone, after one hour or after two. All that it settles stays so: payments only rise,
+ * What a peer makes of its own hearing, after one hour or after two. All that it settles stays so: payments only rise,
  * what a lock holds only falls, and a lock that counts counts for ever.
  */
 final class Layer extends Settling {
@@ -34,9 +34,9 @@ final class Layer extends Settling {
     }
 
     /** The lock has come. */
-    void open(HeardLock lock) {
+    void open(HeardLock lock, long claimsUntilSeconds) {
         standing(lock).capMicros = lock.known().amountMicros();
-        dues.add(new Due(lock.known().deadlineSeconds(), lock, null, true));
+        dues.add(new Due(claimsUntilSeconds, lock, null, true));
         lock.claims.forEach(claim -> claimed(lock, claim));
     }
 
@@ -93,7 +93,26 @@ final class Layer extends Settling {
         }
     }
 
-    private void raisePaid(HeardLock lock, Standing standing, long micros) {
+    /** Takes a lock for quiet, with amounts that others have found. */
+    void adopt(HeardLock lock, long paidMicros, long capMicros) {
+        Standing standing = standing(lock);
+        MoneyAccount account = records.account(lock.known().account());
+        standing.quiet = true;
+        standing.adopted = true;
+        raisePaid(lock, standing, paidMicros);
+        lowerCap(account, lock, standing, capMicros);
+        changed(account);
+        settle();
+    }
+
+    void correct(MoneyAccount account, long micros) {
+        balance(account).add(micros);
+        changed(account);
+        settle();
+    }
+
+    private void raisePaid(HeardLock lock, Standing standing, long worthMicros) {
+        long micros = standing.adopted ? Math.min(worthMicros, standing.capMicros) : worthMicros;
         long more = micros - standing.paidMicros;
         if (more > 0) {
             standing.paidMicros = micros;
@@ -103,7 +122,8 @@ final class Layer extends Settling {
         }
     }
 
-    private void lowerCap(MoneyAccount account, HeardLock lock, Standing standing, long micros) {
+    private void lowerCap(MoneyAccount account, HeardLock lock, Standing standing, long worthMicros) {
+        long micros = standing.adopted ? Math.max(worthMicros, standing.paidMicros) : worthMicros;
         long less = standing.capMicros - micros;
         if (less > 0) {
             standing.capMicros = micros;

@@ -69,6 +69,11 @@ public record MoneyLock(
         return serveUntilSeconds + 2L * MoneyTerms.HOUR;
     }
 
+    /** Until when it is passed on: for a day after everything about it was settled, for those who slept. */
+    public long keptUntilSeconds() {
+        return deadlineSeconds() + MoneyTerms.HOUR + MoneyTerms.DAY;
+    }
+
     /** What the lock costs besides its amount and its stamp. */
     long feesMicros(MoneyTerms terms) {
         return terms.feeMicros() * (witnesses.size() + begunHours() * meters.size());

@@ -11,6 +11,9 @@ final class Standing {
     /** The time for claims is over, and an hour more. */
     boolean over;
 
+    /** Others have told some of this. */
+    boolean adopted;
+
     long paidMicros;
     long capMicros;
 }

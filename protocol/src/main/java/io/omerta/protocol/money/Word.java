@@ -1,7 +1,7 @@
 package io.omerta.protocol.money;
 
 /**
- * What a peer has found out about a lock by its own hearing: no conclusion, and nothing from others. {@code paid} only rises,
+ * What a peer has found out about a lock by its own hearing or, if it slept, from its {@link Jury}. {@code paid} only rises,
  * {@code cap} only falls, and nobody's {@code paid} is above anybody's {@code cap}.
  *
  * @param paidMicros surely the provider's

@@ -24,9 +24,6 @@ import java.util.List;
 final class Checkups {
     private static final long HOUR_MILLIS = 3_600_000;
 
-    /** How often who has slept asks what it has missed, until an hour has passed in which it heard everything. */
-    private static final long QUESTION_MILLIS = 600_000;
-
     private static final HashDomain SALT = HashDomain.of("omerta.peer.checkup");
 
     private final NodeIdentity identity;
@@ -34,7 +31,6 @@ final class Checkups {
     private final boolean audits;
     private final boolean asks;
     private long lastHour;
-    private long lastQuestion;
 
     Checkups(NodeIdentity identity, List<TransactionSpec> transactions) {
         this.identity = identity;
@@ -45,7 +41,7 @@ final class Checkups {
 
     /** What is to begin now; what was due once is due again only later. */
     List<SessionCommand> due(long nowMillis, MoneyNode money) {
-        List<SessionCommand> due = new ArrayList<>(questions(nowMillis / QUESTION_MILLIS, money));
+        List<SessionCommand> due = new ArrayList<>(questions(nowMillis, money));
         long hour = nowMillis / HOUR_MILLIS;
         if (hour == lastHour) {
             return due;
@@ -73,18 +69,18 @@ final class Checkups {
         return due;
     }
 
-    private List<SessionCommand> questions(long turn, MoneyNode money) {
-        if (!asks || turn == lastQuestion) {
+    private List<SessionCommand> questions(long nowMillis, MoneyNode money) {
+        if (!asks) {
             return List.of();
         }
-        lastQuestion = turn;
+
         return money
                 .question()
                 .map(question -> begin(
                         ShippedTransactions.WORDS,
                         "Requester",
                         "query",
-                        turn,
+                        nowMillis,
                         ValueList.of(question.witnesses()),
                         ValueList.of(question.locks()),
                         ValueList.of(question.accounts())))

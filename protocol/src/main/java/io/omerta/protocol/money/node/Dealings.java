@@ -194,6 +194,24 @@ final class Dealings {
         return node.books().relies(lock, mine(lock), node.words().said(lock), name -> spareBeside(lock, name));
     }
 
+    /** Open locks for this peer that only others can make it rely on: they are contested, or the money behind them is not firm. */
+    List<MoneyLock> unrelied() {
+        List<MoneyLock> locks = new ArrayList<>();
+        long now = node.nowSeconds();
+        for (Hash id : notedMicros.keySet()) {
+            Held held = node.held(id);
+            if (held != null
+                    && held.lock.provider().equals(node.identity().peerId())
+                    && now < held.lock.serveUntilSeconds()
+                    && now > held.heardSeconds + 2L * MoneyTerms.HOUR
+                    && held.claims.stream().noneMatch(HeldStatements.Shown::isLast)
+                    && !relies(id)) {
+                locks.add(held.lock);
+            }
+        }
+        return locks;
+    }
+
     /** Whether a lock can be relied on without anybody's word. */
     private boolean isFirm(Hash lock) {
         return node.books().relies(lock, mine(lock), new TreeMap<>(), name -> 0);
@@ -250,7 +268,11 @@ final class Dealings {
     }
 
     Beginning wouldBegin(MoneyLock next) {
-        return Beginning.ofNew(next, node.books(), node.mine(next.amountMicros()), node.belief());
+        Beginning beginning = Beginning.ofNew(next, node.books(), node.mine(next.amountMicros()), node.belief());
+        if (beginning == Beginning.NEVER) {
+            node.catchingUp().doubt(next.account());
+        }
+        return beginning;
     }
 
     /**

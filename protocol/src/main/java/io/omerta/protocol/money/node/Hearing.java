@@ -4,13 +4,14 @@ import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Opening;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.money.statement.SignedClaim;
 import io.omerta.protocol.money.statement.SignedLock;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,6 +38,9 @@ final class Hearing {
         void heard(Struct statement, Held held, Mark mark, boolean contradicts);
 
         void refused(StatementRefusal reason);
+
+        /** A lock begins to wait for one before it, or for money. */
+        void waits(MoneyLock lock);
     }
 
     /** How a statement has come. */
@@ -107,7 +111,8 @@ final class Hearing {
         if (held.get(id) != null) {
             return Result.KNOWN;
         }
-        Optional<SignedLock> read = reader.signedLock(statement);
+        Optional<SignedLock> read =
+                waiting.has(id, statement) ? Optional.of(reader.verifiedLock(statement)) : reader.signedLock(statement);
         if (read.isEmpty()) {
             return refuse(StatementRefusal.FALSE);
         }
@@ -121,7 +126,7 @@ final class Hearing {
         }
         Hash before = lock.before();
         if (before != null && !books.isKnown(before)) {
-            return await(id, statement);
+            return await(lock, statement);
         }
         if (!books.mayFollow(lock) || !books.isSignedBy(lock, signed.signers())) {
             return refuse(StatementRefusal.FALSE);
@@ -132,15 +137,34 @@ final class Hearing {
         }
         boolean mayCount = before == null || books.isUncontested(before);
         if (rivals == 0 && !(mayCount && books.freeWithMicros(lock, asked.counted(lock)) >= 0)) {
-            return await(id, statement);
+            return await(lock, statement);
         }
-        if (waiting.remove(id)) {
-            held.unmark(id);
-        }
-        books.hear(lock, signed.signers(), nowSeconds);
-        Held added = held.add(lock, StatementReader.encode(statement), books.nowSeconds());
-        listener.heard(statement, added, added.mark, rivals > 0);
+        enter(signed, nowSeconds, rivals > 0);
         return Result.NEW;
+    }
+
+    private void enter(SignedLock signed, long nowSeconds, boolean isRival) {
+        MoneyLock lock = signed.lock();
+        if (waiting.remove(lock.id())) {
+            held.unmark(lock.id());
+        }
+        books.hearBeforeClaims(lock, signed.signers(), nowSeconds);
+        Held added = held.add(lock, StatementReader.encode(signed.struct()), books.nowSeconds());
+        listener.heard(signed.struct(), added, added.mark, isRival);
+    }
+
+    /** Hears the lock with which an account begins anew, without those before it. */
+    void begin(SignedLock signed, long nowSeconds) {
+        enter(signed, nowSeconds, false);
+        hearFollowing(signed.lock().id(), nowSeconds);
+    }
+
+    /** Whose locks wait. */
+    List<PeerId> waitingAccounts() {
+        return waiting.locks().stream()
+                .map(signed -> (PeerId) ((Struct) signed.get(0)).get(0))
+                .distinct()
+                .toList();
     }
 
     /** Takes again what was heard in an earlier life, and verified then. */
@@ -148,7 +172,8 @@ final class Hearing {
         if (StatementReader.isLock(statement)) {
             SignedLock signed = reader.verifiedLock(statement);
             boolean isRival = books.isFollowed(signed.lock());
-            if (held.get(signed.lock().id()) == null && books.hear(signed.lock(), signed.signers(), seconds)) {
+            if (held.get(signed.lock().id()) == null
+                    && books.hearBeforeClaims(signed.lock(), signed.signers(), seconds)) {
                 Held added = held.add(signed.lock(), StatementReader.encode(statement), seconds);
                 listener.heard(statement, added, added.mark, isRival);
             }
@@ -161,11 +186,12 @@ final class Hearing {
     }
 
     private static boolean isTooOld(MoneyLock lock, long nowSeconds) {
-        return nowSeconds > lock.serveUntilSeconds() + 3L * MoneyTerms.HOUR;
+        return nowSeconds > lock.keptUntilSeconds();
     }
 
     /** Neighbours need not bring it again. */
-    private Result await(Hash id, Struct statement) {
+    private Result await(MoneyLock lock, Struct statement) {
+        Hash id = lock.id();
         if (waiting.has(id)) {
             return Result.WAITS;
         }
@@ -174,6 +200,7 @@ final class Hearing {
             held.unmark(displaced);
         }
         held.mark(id);
+        listener.waits(lock);
         return Result.WAITS;
     }
 
@@ -236,6 +263,18 @@ final class Hearing {
     private Result refuse(StatementRefusal reason) {
         listener.refused(reason);
         return Result.REFUSED;
+    }
+
+    /** Begins an account anew, and forgets the statements of its locks. */
+    void open(Opening opening) {
+        books.open(opening);
+        List<Held> forgotten = new ArrayList<>();
+        for (Held next : held.all()) {
+            if (next.lock.account().equals(opening.name())) {
+                forgotten.add(next);
+            }
+        }
+        forgotten.forEach(held::remove);
     }
 
     /** Stops passing on what is too old for it, and forgets what has ended. */

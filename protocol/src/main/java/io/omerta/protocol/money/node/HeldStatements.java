@@ -41,6 +41,10 @@ final class HeldStatements {
         Mark mark;
         boolean isRetired;
 
+        /** What was last adopted of it. */
+        @Nullable
+        MoneyEntry adopted;
+
         Held(MoneyLock lock, byte[] statement, long heardSeconds) {
             this.lock = lock;
             this.statement = statement;
@@ -53,6 +57,9 @@ final class HeldStatements {
     private final KeyTree marks;
     private final Map<Hash, Held> byLock = new LinkedHashMap<>();
     private final TreeMap<Mark, Held> byMark = new TreeMap<>();
+
+    /** By the marks of the locks alone, also those that are not passed on any more. */
+    private final TreeMap<Mark, Held> byName = new TreeMap<>();
 
     /** Locks that are closed, by both parties, the oldest first. */
     private final Map<PeerId, ArrayDeque<Held>> closed = new LinkedHashMap<>();
@@ -80,6 +87,11 @@ final class HeldStatements {
         return byMark.get(mark);
     }
 
+    @Nullable
+    Held named(Mark lock) {
+        return byName.get(lock);
+    }
+
     Iterable<Held> all() {
         return byLock.values();
     }
@@ -87,6 +99,7 @@ final class HeldStatements {
     Held add(MoneyLock lock, byte[] statement, long heardSeconds) {
         Held held = new Held(lock, statement, heardSeconds);
         byLock.put(lock.id(), held);
+        byName.put(held.mark, held);
         mark(held, held.mark);
         return held;
     }
@@ -157,6 +170,7 @@ final class HeldStatements {
     void remove(Held held) {
         retire(held);
         byLock.remove(held.lock.id());
+        byName.remove(Mark.of(held.lock.id()));
         for (PeerId party : List.of(held.lock.account(), held.lock.provider())) {
             ArrayDeque<Held> of = closed.get(party);
             if (of != null && of.remove(held) && of.isEmpty()) {

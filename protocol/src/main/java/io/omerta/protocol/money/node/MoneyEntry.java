@@ -56,7 +56,13 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         /** All that is at risk because of a lock: with names, and of the allowance. */
         AT_RISK,
         /** What this peer has paid on a day. */
-        SPENT
+        SPENT,
+        /** This peer was not awake after it was last alive. */
+        ASLEEP,
+        /** What others have found of a lock: its hash and its cap, and what is paid. */
+        ADOPTED,
+        /** By how much others have found a balance to be higher. */
+        CORRECTED
     }
 
     static final ByteString NOTHING = ByteString.of(new byte[0]);

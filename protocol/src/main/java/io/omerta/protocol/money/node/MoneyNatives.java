@@ -17,8 +17,13 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The native functions of {@code shared/money.omt}, as the money of one peer answers them. */
 public final class MoneyNatives {
@@ -158,10 +163,7 @@ public final class MoneyNatives {
                         MONEY,
                         "believed_peers",
                         (at, arguments) -> ValueList.of(believed((PeerId) arguments.get(0), BELIEVED_MAX)))
-                .with(
-                        MONEY,
-                        "receipt_keepers",
-                        (at, arguments) -> ValueList.of(believed((PeerId) arguments.get(0), KEEPERS)));
+                .with(MONEY, "receipt_keepers", (at, arguments) -> ValueList.of(keepers((PeerId) arguments.get(0))));
     }
 
     private boolean hearLock(Struct signed) {
@@ -273,14 +275,15 @@ public final class MoneyNatives {
         return line.subList(0, (int) Math.min(most, line.size()));
     }
 
-    private Value ownWords(ValueList locks) {
+    ValueList ownWords(ValueList locks) {
         List<Struct> words = new ArrayList<>();
         for (Value element : locks.elements()) {
             Hash lock = (Hash) element;
             node.books().word(lock).ifPresent(word -> {
                 boolean isCounted = node.books().own().counts(lock);
                 // Who has slept may lack the money behind a lock, and does not say no.
-                boolean isSure = isCounted || node.isAwake() && node.books().hasMissedNothingSince(lock);
+                boolean isSure = node.catchingUp().isSure(lock)
+                        && (isCounted || node.isAwake() && node.books().hasMissedNothingSince(lock));
                 words.add(Struct.of(
                         MoneyForms.WORD.shape(),
                         lock,
@@ -292,11 +295,11 @@ public final class MoneyNatives {
         return ValueList.of(words);
     }
 
-    private Value ownBalances(ValueList accounts) {
+    ValueList ownBalances(ValueList accounts) {
         List<Struct> balances = new ArrayList<>();
         for (Value element : accounts.elements()) {
             PeerId account = (PeerId) element;
-            if (node.books().isKnown(account)) {
+            if (node.catchingUp().vouchesFor(account)) {
                 balances.add(Struct.of(
                         MoneyForms.BALANCE.shape(),
                         account,
@@ -308,7 +311,7 @@ public final class MoneyNatives {
     }
 
     /** False if it is malformed; what somebody says who is not believed is passed over. */
-    private boolean hearWords(PeerId witness, ValueList words, ValueList balances) {
+    boolean hearWords(PeerId witness, ValueList words, ValueList balances) {
         for (Value element : words.elements()) {
             Struct word = (Struct) element;
             if (number(word.get(1)) > MoneyTerms.AMOUNT_MAX || number(word.get(2)) > MoneyTerms.AMOUNT_MAX) {
@@ -316,21 +319,24 @@ public final class MoneyNatives {
             }
         }
         if (node.belief().believedMicros(witness, node.nowSeconds()) > 0) {
-            for (Value element : words.elements()) {
-                Struct word = (Struct) element;
+            Map<Hash, Word> said = new LinkedHashMap<>();
+            Set<Hash> sure = new LinkedHashSet<>();
+            for (Struct word : structs(words)) {
                 Hash lock = (Hash) word.get(0);
-                node.words().hear(witness, lock, new Word(number(word.get(1)), number(word.get(2))));
+                said.put(lock, new Word(number(word.get(1)), number(word.get(2))));
                 if (word.get(3) instanceof Value.Bool counts) {
                     node.words().hear(witness, lock, counts.value());
+                    sure.add(lock);
                 }
             }
-            for (Value element : balances.elements()) {
-                Struct balance = (Struct) element;
-                node.hear(
-                        witness,
+            said.forEach((lock, word) -> node.words().hear(witness, lock, word));
+            Map<PeerId, ToldBalances.Balance> told = new LinkedHashMap<>();
+            for (Struct balance : structs(balances)) {
+                told.put(
                         (PeerId) balance.get(0),
                         new ToldBalances.Balance((Hash) balance.get(1), number(balance.get(2))));
             }
+            node.catchingUp().hear(witness, said, sure, told);
         }
         return true;
     }
@@ -402,6 +408,14 @@ public final class MoneyNatives {
                 .filter(name ->
                         !name.equals(other) && !name.equals(node.identity().peerId()))
                 .limit(most)
+                .toList();
+    }
+
+    /** Those first that are there: a receipt that is sent to a closed lid is kept by nobody. */
+    private List<PeerId> keepers(PeerId consumer) {
+        return believed(consumer, Integer.MAX_VALUE).stream()
+                .sorted(Comparator.comparing(name -> !node.mayAnswer(name)))
+                .limit(KEEPERS)
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.Hearsay;
+import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Opening;
@@ -58,11 +59,6 @@ public final class MoneyNode {
     /** What a statement costs a neighbour that no honest one sends. */
     private static final int HOSTILITY_TOKENS = 50;
 
-    /** Whom a peer asks that has slept, and about how many locks at once. */
-    private static final int ASKED_PEERS = 8;
-
-    private static final int ASKED_LOCKS = 64;
-
     private static final HashDomain DRAWS = HashDomain.of("omerta.money.draws");
 
     private final NodeIdentity identity;
@@ -75,7 +71,7 @@ public final class MoneyNode {
     private final Hearing hearing;
     private final Spreading spreading;
     private final HeardWords words = new HeardWords();
-    private final ToldBalances told = new ToldBalances();
+    private final CatchingUp catchingUp;
     private final Presence presence = new Presence();
     private final TreeMap<PeerId, TokenBucket> rates = new TreeMap<>();
     private final Promises promises;
@@ -102,6 +98,7 @@ public final class MoneyNode {
         this.promises = new Promises(this);
         this.dealings = new Dealings(this);
         this.evidence = new Evidence(this);
+        this.catchingUp = new CatchingUp(this, hearing);
     }
 
     // ---- What the host tells it
@@ -124,8 +121,7 @@ public final class MoneyNode {
         isRestoring = false;
         // Whoever was away has not heard everything until then.
         if (isAwake) {
-            books.asleepFrom(aliveSeconds);
-            isAwake = false;
+            sleep();
         }
         at(nowMillis);
         if (journal.isEmpty()) {
@@ -148,11 +144,16 @@ public final class MoneyNode {
             });
             case OPENED -> {
                 if (OpeningForm.CODEC.parse(entry.statement()) instanceof Parsed.Read<Opening> read) {
-                    books.open(read.record());
+                    if (entry.seconds() > 0) {
+                        books.advance(entry.seconds());
+                    }
+                    hearing.open(read.record());
                 }
             }
             case RECALLED -> reader.parse(entry.statement().toByteArray()).ifPresent(promises::recall);
             case KEPT, BEGUN, WITNESSED, CLOSED -> promises.restore(entry);
+            case ADOPTED, CORRECTED -> catchingUp.restore(entry);
+            case ASLEEP -> sleep();
             case AWAKE -> wake(entry.seconds());
             case ALIVE -> aliveSeconds = entry.seconds();
             default -> dealings.restore(entry);
@@ -210,6 +211,7 @@ public final class MoneyNode {
             observer.refused(StatementRefusal.MALFORMED);
             return Hearing.Result.REFUSED;
         }
+        catchingUp.offer(statement.get());
         return hear(statement.get());
     }
 
@@ -243,8 +245,11 @@ public final class MoneyNode {
             foldedSeconds = nowSeconds;
             belief.allow(Allowance.ofServingMicros(books.awakeSpans(), setup.rateMicros(), nowSeconds));
             books.fold();
-            words.forget(lock -> !books.isKnown(lock) || books.firm().counts(lock));
+            words.forget(lock -> !books.isKnown(lock)
+                    || books.own().counts(lock)
+                            && books.own().paidMicros(lock) == books.own().capMicros(lock));
         }
+        catchingUp.tick();
         hearing.retry(nowSeconds);
         dealings.look();
         hearing.forget(nowSeconds);
@@ -266,8 +271,15 @@ public final class MoneyNode {
             books.asleepFrom(aliveSeconds);
         }
         books.awakeFrom(seconds);
+        catchingUp.woke(seconds - Math.max(aliveSeconds, setup.fromMillis() / 1000));
         aliveSeconds = seconds;
         isAwake = true;
+    }
+
+    private void sleep() {
+        write(MoneyEntry.of(Kind.ASLEEP, aliveSeconds, MoneyEntry.NOTHING));
+        books.asleepFrom(aliveSeconds);
+        isAwake = false;
     }
 
     /** Settles what is due. Time never goes back here, whatever the clock does. */
@@ -279,8 +291,7 @@ public final class MoneyNode {
         nowSeconds = Math.max(nowSeconds, Math.floorDiv(nowMillis, 1000));
         if (isAwake && nowSeconds - aliveSeconds > GAP_SECONDS) {
             // What happened meanwhile was not heard: no hour may end before this is known.
-            books.asleepFrom(aliveSeconds);
-            isAwake = false;
+            sleep();
             observer.awake(false);
         }
         books.advance(nowSeconds);
@@ -310,6 +321,9 @@ public final class MoneyNode {
         for (long[] span : books.awakeSpans()) {
             entries.add(MoneyEntry.of(Kind.AWAKE, span[0], MoneyEntry.NOTHING));
             entries.add(MoneyEntry.of(Kind.ALIVE, Math.min(span[1], aliveSeconds), MoneyEntry.NOTHING));
+            if (span[1] <= aliveSeconds) {
+                entries.add(MoneyEntry.of(Kind.ASLEEP, span[1], MoneyEntry.NOTHING));
+            }
         }
         for (Held on : held.all()) {
             if (books.isKnown(on.lock.id())) {
@@ -320,11 +334,15 @@ public final class MoneyNode {
                         new MoneyEntry(Kind.HEARD, on.heardSeconds, ByteString.of(on.statement), backing, List.of()));
                 on.claims.forEach(claim ->
                         entries.add(MoneyEntry.of(Kind.HEARD, claim.heardSeconds(), ByteString.of(claim.statement()))));
+                if (on.adopted != null) {
+                    entries.add(on.adopted);
+                }
             }
         }
         entries.sort(Comparator.comparingLong(MoneyEntry::seconds));
         entries.addAll(promises.checkpoint());
         entries.addAll(dealings.checkpoint());
+        entries.addAll(catchingUp.checkpoint());
         List<byte[]> journal = new ArrayList<>();
         for (Opening opening : books.openings()) {
             ByteString encoded = ByteString.of(OpeningForm.CODEC.encode(opening));
@@ -377,27 +395,22 @@ public final class MoneyNode {
                 : candidates.stream().limit(MoneyLock.CABAL).toList();
     }
 
-    /**
-     * What this peer should ask those that it believes: of locks that it has missed those first from which it was to be paid itself,
-     * then the newest. Empty if it has heard everything, or believes nobody.
-     */
+    /** What this peer should ask now of those that it believes; to be called after each tick. Empty if it has missed nothing. */
     public Optional<Question> question() {
-        List<MoneyLock> missed = new ArrayList<>(books.missed());
-        List<PeerId> asked = belief.mostBelieved(nowSeconds).stream()
-                .filter(name -> !name.equals(identity.peerId()))
-                .limit(ASKED_PEERS)
-                .toList();
-        if (missed.isEmpty() || asked.isEmpty()) {
-            return Optional.empty();
-        }
-        missed.sort(Comparator.comparing((MoneyLock lock) -> !lock.provider().equals(identity.peerId()))
-                .thenComparing(Comparator.comparingLong(MoneyLock::startSeconds).reversed())
-                .thenComparing(MoneyLock::id));
-        List<MoneyLock> first = missed.subList(0, Math.min(missed.size(), ASKED_LOCKS));
-        return Optional.of(new Question(
-                asked,
-                first.stream().map(MoneyLock::id).toList(),
-                first.stream().map(MoneyLock::account).distinct().toList()));
+        return catchingUp.question();
+    }
+
+    Jury jury() {
+        return Jury.of(identity.peerId(), belief, companions(), nowSeconds);
+    }
+
+    /** False of a neighbour that is silent. */
+    boolean mayAnswer(PeerId peer) {
+        return !spreading.isNeighbour(peer) || presence.isThere(peer, nowSeconds);
+    }
+
+    void want(List<Hash> locks) {
+        spreading.want(locks, 1000 * nowSeconds, this::send);
     }
 
     /** Of whom it is worth while to gather what others hold, each time another one that is believed. */
@@ -434,28 +447,12 @@ public final class MoneyNode {
         return hearing.hear(statement, nowSeconds, new Asked());
     }
 
-    /** Begins an account with what others say of it, if nothing of it is still open here. */
-    void hear(PeerId witness, PeerId account, ToldBalances.Balance balance) {
-        if (!books.isSettled(account)) {
-            return;
-        }
-        told.hear(witness, account, balance, name -> belief.believedMicros(name, nowSeconds))
-                .filter(agreed -> !agreed.last().equals(lastCounted(account)))
-                .ifPresent(agreed -> {
-                    Hash last = agreed.last().equals(reader.beginning(account)) ? null : agreed.last();
-                    Opening opening = new Opening(
-                            account,
-                            last,
-                            agreed.freeMicros(),
-                            agreed.freeMicros(),
-                            false,
-                            false,
-                            List.of(),
-                            List.of());
-                    books.open(opening);
-                    write(MoneyEntry.of(Kind.OPENED, nowSeconds, ByteString.of(OpeningForm.CODEC.encode(opening))));
-                    hearing.retry(nowSeconds);
-                });
+    CatchingUp catchingUp() {
+        return catchingUp;
+    }
+
+    Dealings dealings() {
+        return dealings;
     }
 
     /** The last lock of an account that counts here, or what its first one names as the one before it. */
@@ -551,10 +548,18 @@ public final class MoneyNode {
             dealings.heard(statement, about, contradicts);
             if (!isRestoring) {
                 spreading.add(mark, encoded);
+                if (StatementReader.isLock(statement)) {
+                    catchingUp.heard(about.lock);
+                }
                 if (contradicts) {
                     spreading.warn(dealings.proof(statement, about), 1000 * nowSeconds, MoneyNode.this::send);
                 }
             }
+        }
+
+        @Override
+        public void waits(MoneyLock lock) {
+            catchingUp.doubt(lock.account());
         }
 
         @Override

@@ -78,6 +78,12 @@ final class Presence {
         return gone;
     }
 
+    /** Whether a peer has said something of late. */
+    boolean isThere(PeerId peer, long nowSeconds) {
+        Contact contact = contacts.get(peer);
+        return contact != null && nowSeconds - contact.lastSeconds <= SILENCE_SECONDS;
+    }
+
     /** Whether a peer has not missed its last health check. */
     boolean answers(PeerId peer) {
         return !misses.containsKey(peer);

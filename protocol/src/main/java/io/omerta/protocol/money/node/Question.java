@@ -8,7 +8,7 @@ import java.util.List;
  * What a peer has missed while it slept, and whom it believes about that.
  *
  * @param locks that might count
- * @param accounts whose locks they are
+ * @param accounts whose balances it doubts
  */
 public record Question(List<PeerId> witnesses, List<Hash> locks, List<PeerId> accounts) {
     public Question {

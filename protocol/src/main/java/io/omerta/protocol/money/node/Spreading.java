@@ -5,6 +5,7 @@ import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.gossip.SetComparison;
 import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -109,6 +110,13 @@ final class Spreading {
         peers.forEach(peer -> send.accept(peer, peer.equals(chosen) ? comparison(nowMillis) : greeting));
     }
 
+    /** Asks all neighbours for locks, however old. */
+    void want(List<Hash> locks, long nowMillis, BiConsumer<PeerId, StatementMessage> send) {
+        StatementMessage wish = new StatementMessage(
+                nowMillis, List.of(), locks.stream().map(Mark::of).toList(), List.of(), List.of(), List.of());
+        neighbours.keySet().forEach(neighbour -> send.accept(neighbour, wish));
+    }
+
     /** The first step of a comparison. */
     StatementMessage comparison(long nowMillis) {
         return new StatementMessage(nowMillis, List.of(), List.of(), List.of(comparison.begin()), List.of(), List.of());
@@ -128,7 +136,8 @@ final class Spreading {
         List<ByteString> statements = new ArrayList<>();
         int room = StatementMessage.STATEMENT_BYTES;
         for (Mark mark : message.wanted()) {
-            byte[] statement = news.get(mark);
+            Held lock = held.named(mark);
+            byte[] statement = lock == null ? news.get(mark) : lock.statement;
             if (statement != null && room > 0) {
                 statements.add(ByteString.of(statement));
                 room -= statement.length;

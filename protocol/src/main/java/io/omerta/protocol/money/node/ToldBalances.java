@@ -1,46 +1,232 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.Jury;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What others say that accounts have, for a peer that missed what led to it: a newcomer, one that has lost its journal, one that
- * slept for days. It begins with what more than half of the belief in those who have spoken supports.
+ * What others say that accounts have, for a peer that missed locks which nobody passes on any more: a newcomer, or one that slept for
+ * days. It asks about an account when it meets it. If its jury names a last lock that it does not know, the account begins anew with
+ * that one; if the same lock and another balance, the balance is corrected.
  */
 final class ToldBalances {
-    private static final int ACCOUNTS_MAX = 1_024;
-    private static final int VOICES_MAX = 32;
 
-    /** @param last the account's last lock, or what its first one names as the one before it */
+    private static final int ACCOUNTS_MAX = 4_096;
+    private static final int COMPARED_MAX = 131_072;
+
+    /** Questions without a finding after which an account is left as it is. */
+    private static final int TRIES = 12;
+
+    /** Nothing that is signed bounds a balance: those who tell it must be believed for so much, however few a peer knows. */
+    private static final long BELIEVED_MICROS = MoneySetup.INTRODUCED_MICROS / 4;
+
+    /** Locks that were open when a balance was corrected may be in it, and count here again: it is compared until they have ended. */
+    private static final long WATCHED_SECONDS = MoneyTerms.DAY + 4L * MoneyTerms.HOUR;
+
+    /** @param last the account's last lock that counts, or what its first one names as the one before it */
     record Balance(Hash last, long freeMicros) {}
 
-    private final Map<PeerId, Map<PeerId, Balance>> told = new LinkedHashMap<>();
+    private static final class Doubt {
+        final Map<PeerId, Balance> answers = new LinkedHashMap<>();
+        int tries;
+        long differenceMicros;
+        long watchedUntilSeconds;
 
-    /** Takes what a witness says; what is to be believed of the account now, if anything. */
-    Optional<Balance> hear(PeerId witness, PeerId account, Balance balance, ToLongFunction<PeerId> beliefMicros) {
-        if (told.size() == ACCOUNTS_MAX && !told.containsKey(account)) {
-            told.remove(told.keySet().iterator().next());
+        @Nullable
+        Hash lacked;
+    }
+
+    private final MoneyNode node;
+
+    /** Those first that were not asked about for longest. */
+    private final Map<PeerId, Doubt> doubts = new LinkedHashMap<>();
+
+    /** Accounts that were asked about since the last long nap. */
+    private final Set<PeerId> compared = new LinkedHashSet<>();
+
+    ToldBalances(MoneyNode node) {
+        this.node = node;
+    }
+
+    /** Notes an account to ask about; false if it is noted already. */
+    boolean doubt(PeerId account) {
+        if (doubts.containsKey(account)) {
+            return false;
         }
-        Map<PeerId, Balance> voices = told.computeIfAbsent(account, unknown -> new LinkedHashMap<>());
-        if (voices.size() < VOICES_MAX || voices.containsKey(witness)) {
-            voices.put(witness, balance);
+        if (doubts.size() == ACCOUNTS_MAX) {
+            doubts.remove(doubts.keySet().iterator().next());
         }
-        long all = 0;
-        long agreed = 0;
-        int agreeing = 0;
-        for (Map.Entry<PeerId, Balance> voice : voices.entrySet()) {
-            long belief = Math.min(beliefMicros.applyAsLong(voice.getKey()), Long.MAX_VALUE / (4 * VOICES_MAX));
-            all += belief;
-            if (voice.getValue().equals(balance)) {
-                agreed += belief;
-                agreeing++;
+        doubts.put(account, new Doubt());
+        return true;
+    }
+
+    boolean isCompared(PeerId account) {
+        return compared.contains(account);
+    }
+
+    /** Whether the jury has found something else than these books say. */
+    boolean differs(PeerId account) {
+        Doubt doubt = doubts.get(account);
+        return doubt != null && (doubt.differenceMicros != 0 || doubt.lacked != null);
+    }
+
+    void slept() {
+        compared.clear();
+    }
+
+    /** The accounts whose turn it is. */
+    List<PeerId> next(int most) {
+        List<PeerId> next = doubts.keySet().stream().limit(most).toList();
+        for (PeerId account : next) {
+            Doubt doubt = Objects.requireNonNull(doubts.remove(account));
+            doubt.answers.clear();
+            doubts.put(account, doubt);
+        }
+        return next;
+    }
+
+    void hear(PeerId witness, PeerId account, Balance balance) {
+        Doubt doubt = doubts.get(account);
+        if (doubt != null) {
+            doubt.answers.put(witness, balance);
+        }
+    }
+
+    /** Once all have had time to answer; whether it is worth while to ask again at once. */
+    boolean decide(List<PeerId> accounts, Jury jury) {
+        boolean goesOn = false;
+        List<Hash> lacked = new ArrayList<>();
+        for (PeerId account : accounts) {
+            Doubt doubt = doubts.get(account);
+            if (doubt == null) {
+                continue;
+            }
+            if (compared.add(account) && compared.size() > COMPARED_MAX) {
+                compared.remove(compared.iterator().next());
+            }
+            Balance found = found(doubt.answers, jury).orElse(null);
+            doubt.tries++;
+            doubt.lacked = null;
+            boolean isSame = false;
+            if (found != null && found.last().equals(node.lastCounted(account))) {
+                isSame = compare(account, doubt, found.freeMicros());
+            } else if (found != null && isLacked(account, found.last())) {
+                doubt.lacked = found.last();
+                lacked.add(found.last());
+            }
+            // Those who are asked may have to ask first themselves.
+            goesOn |= !isSame && doubt.tries < (differs(account) ? TRIES : 3);
+            if ((isSame || doubt.tries >= TRIES) && node.nowSeconds() >= doubt.watchedUntilSeconds) {
+                doubts.remove(account);
             }
         }
-        // One voice alone is no majority, whatever it is believed for.
-        return agreeing > 1 && 2 * agreed > all ? Optional.of(balance) : Optional.empty();
+        if (!lacked.isEmpty()) {
+            node.want(lacked);
+        }
+        return goesOn;
+    }
+
+    /** The most that the jury finds an account to have, after one and the same lock. */
+    private Optional<Balance> found(Map<PeerId, Balance> answers, Jury jury) {
+        return answers.values().stream()
+                .distinct()
+                .filter(told -> isFound(told, answers, jury))
+                .max(Comparator.comparingLong(Balance::freeMicros));
+    }
+
+    private boolean isFound(Balance told, Map<PeerId, Balance> answers, Jury jury) {
+        Predicate<Balance> supports = one -> one.last().equals(told.last()) && one.freeMicros() >= told.freeMicros();
+        LongSummaryStatistics voices = answers.entrySet().stream()
+                .filter(answer -> supports.test(answer.getValue()))
+                .mapToLong(answer -> jury.beliefMicros().getOrDefault(answer.getKey(), 0L))
+                .summaryStatistics();
+        // A newcomer may have nobody but its inviter. A founder's own books are as good as those of one other.
+        boolean isFounder =
+                node.terms().grantsMicros().containsKey(node.identity().peerId());
+        return voices.getSum() >= BELIEVED_MICROS
+                && (voices.getCount() > 1 || !isFounder)
+                && jury.finds(answers, supports, one -> true);
+    }
+
+    /** Nobody makes a peer forget locks of its own: it would sign their rivals. */
+    private boolean isLacked(PeerId account, Hash last) {
+        return !node.books().isKnown(last)
+                && !last.equals(node.reader().beginning(account))
+                && !account.equals(node.identity().peerId());
+    }
+
+    /** Hours end a little sooner with some than with others, so only a difference that is found twice is one. */
+    private boolean compare(PeerId account, Doubt doubt, long foundMicros) {
+        long difference = foundMicros - Math.max(0, node.books().own().freeMicros(account));
+        // Who has heard all that an account has spent can only have missed income; what others have added they may take
+        // back.
+        boolean knowsSpending =
+                !node.catchingUp().hasGap() || account.equals(node.identity().peerId());
+        if (difference < 0 && knowsSpending && doubt.watchedUntilSeconds == 0) {
+            difference = 0;
+        }
+        if (difference != 0 && difference == doubt.differenceMicros) {
+            MoneyEntry entry = new MoneyEntry(
+                    MoneyEntry.Kind.CORRECTED, node.nowSeconds(), MoneyEntry.NOTHING, difference, List.of(account));
+            node.write(entry);
+            correct(entry);
+            difference = 0;
+        }
+        doubt.differenceMicros = difference;
+        return difference == 0;
+    }
+
+    void correct(MoneyEntry entry) {
+        for (PeerId account : entry.names()) {
+            node.books().correct(account, entry.micros());
+            watch(account, entry.seconds());
+        }
+    }
+
+    /** Keeps asking about an account that others have changed. */
+    void watch(PeerId account, long sinceSeconds) {
+        doubt(account);
+        Doubt doubt = Objects.requireNonNull(doubts.get(account));
+        doubt.watchedUntilSeconds = sinceSeconds + WATCHED_SECONDS;
+        doubt.tries = 0;
+    }
+
+    /** Entries from which it is restored which accounts are watched. */
+    List<MoneyEntry> checkpoint() {
+        List<MoneyEntry> entries = new ArrayList<>();
+        doubts.forEach((account, doubt) -> {
+            if (doubt.watchedUntilSeconds > 0) {
+                entries.add(new MoneyEntry(
+                        MoneyEntry.Kind.CORRECTED,
+                        doubt.watchedUntilSeconds - WATCHED_SECONDS,
+                        MoneyEntry.NOTHING,
+                        0,
+                        List.of(account)));
+            }
+        });
+        return entries;
+    }
+
+    /** Whether the jury has named this lock as the last of its account, and the books lack it. */
+    boolean lacks(Struct lock) {
+        Doubt doubt = doubts.get((PeerId) lock.get(0));
+        return doubt != null
+                && doubt.lacked != null
+                && doubt.lacked.equals(node.reader().id(lock))
+                && !node.books().isKnown(doubt.lacked);
     }
 }

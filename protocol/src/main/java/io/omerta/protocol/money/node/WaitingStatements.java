@@ -47,6 +47,11 @@ final class WaitingStatements {
         return locks.containsKey(id);
     }
 
+    /** Whether a lock waits with these very signatures, which were verified when it came. */
+    boolean has(Hash id, Struct lock) {
+        return lock.equals(locks.get(id));
+    }
+
     boolean remove(Hash id) {
         Struct lock = locks.remove(id);
         if (lock == null) {

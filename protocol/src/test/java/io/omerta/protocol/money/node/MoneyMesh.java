@@ -12,6 +12,7 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -25,6 +26,7 @@ final class MoneyMesh {
     static final long FUNDS = 100_000_000;
     static final Hash OFFER = Hash.ofWords(0, 0, 0, 1);
     private static final int NEIGHBOURS = 3;
+    private static final long FOUNDED_MILLIS = 1_000_000_000_000L;
 
     private record Event(long atMillis, long order, Runnable action) {}
 
@@ -36,7 +38,7 @@ final class MoneyMesh {
     long verifications;
     long messages;
     long bytes;
-    long nowMillis = 1_000_000_000_000L;
+    long nowMillis = FOUNDED_MILLIS;
 
     private final SplittableRandom random;
     private final TreeMap<PeerId, Integer> places = new TreeMap<>();
@@ -56,6 +58,12 @@ final class MoneyMesh {
         MoneyNode money;
         boolean isAsleep;
         boolean isAnnouncing;
+        boolean asks = true;
+        int questions;
+
+        /** The words that it gives whatever it is asked; null if it is honest. */
+        @Nullable
+        ValueList lies;
 
         @SuppressWarnings("NullAway.Init")
         Node(int place, NodeIdentity identity) {
@@ -67,7 +75,9 @@ final class MoneyMesh {
             TreeMap<PeerId, Long> introduced = new TreeMap<>();
             neighbours(place).forEach(other -> introduced.put(peer(other), MoneySetup.INTRODUCED_MICROS));
             money = new MoneyNode(
-                    identity, new MoneySetup(terms, introduced, MoneySetup.COMPANIONS, 2_000_000), new MoneyObserver() {
+                    identity,
+                    new MoneySetup(terms, introduced, MoneySetup.COMPANIONS, 2_000_000, false, FOUNDED_MILLIS),
+                    new MoneyObserver() {
                         @Override
                         public void refused(StatementRefusal reason) {
                             refusals.add(reason);
@@ -86,9 +96,29 @@ final class MoneyMesh {
         void tick() {
             if (!isAsleep) {
                 money.tick(nowMillis);
+                if (asks) {
+                    money.question().ifPresent(this::ask);
+                }
                 announceSoon();
             }
             after(MoneyNode.TICK_MILLIS, this::tick);
+        }
+
+        /** Transaction 03 without its messages. */
+        private void ask(Question question) {
+            questions++;
+            for (PeerId witness : question.witnesses()) {
+                Node other = nodes.get(places.get(witness));
+                if (!other.isAsleep) {
+                    other.money.advance(nowMillis);
+                    MoneyNatives theirs = other.money.natives();
+                    money.natives()
+                            .hearWords(
+                                    witness,
+                                    other.lies == null ? theirs.ownWords(ValueList.of(question.locks())) : other.lies,
+                                    theirs.ownBalances(ValueList.of(question.accounts())));
+                }
+            }
         }
 
         void announceSoon() {

@@ -182,6 +182,7 @@ class MoneyNodeTest {
     @Test
     void whoWasAsleepHearsWhatItMissedAndItsHourBeginsThen() {
         Node sleeper = mesh.nodes.get(8);
+        sleeper.asks = false;
         sleeper.isAsleep = true;
         mesh.runMinutes(10);
         Struct lock = owner.lock(null, 5, AMOUNT);
@@ -200,6 +201,7 @@ class MoneyNodeTest {
     @Test
     void theHourOfALockDoesNotPassInSleep() {
         Node sleeper = mesh.nodes.get(8);
+        sleeper.asks = false;
         Struct lock = owner.lock(null, 5, AMOUNT);
         Hash id = mesh.id(lock);
         owner.hear(lock);

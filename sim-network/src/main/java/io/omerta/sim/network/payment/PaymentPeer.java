@@ -3,6 +3,7 @@ package io.omerta.sim.network.payment;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
+import io.omerta.protocol.money.Inquiry;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
@@ -21,6 +22,7 @@ final class PaymentPeer {
     private final long clockOffset;
     private final Books books;
     private final Belief belief;
+    private final Inquiry inquiry;
 
     /** As a witness, the lock that it has signed, by the one before it. */
     private final Map<Hash, Hash> witnessed = new TreeMap<>();
@@ -35,6 +37,7 @@ final class PaymentPeer {
         this.id = id;
         this.clockOffset = clockOffset;
         this.books = new Books(terms);
+        this.inquiry = new Inquiry(books);
         this.belief = new Belief(terms, allowanceMicros);
     }
 
@@ -50,6 +53,10 @@ final class PaymentPeer {
         return belief;
     }
 
+    Inquiry inquiry() {
+        return inquiry;
+    }
+
     /** What its clock shows. */
     long clock(long seconds) {
         return seconds + clockOffset;
@@ -61,6 +68,7 @@ final class PaymentPeer {
 
     void sleeps(long seconds) {
         books.asleepFrom(clock(seconds));
+        inquiry.forget();
     }
 
     boolean hears(MoneyLock lock, Collection<PeerId> signers, long seconds) {

@@ -39,6 +39,9 @@ public final class PaymentsWorkload implements ReplicationModel {
     /** After the last day on which something begins, until everything counts that ever will. */
     private static final long SETTLING_DAYS = 4;
 
+    /** How often who has slept asks. Nodes do so more often, which would make long runs slow. */
+    private static final long INQUIRY_SECONDS = AwakeTimes.HOUR;
+
     private final PaymentsSpec spec;
     private final EventKernel kernel;
     private final Names names;
@@ -67,6 +70,7 @@ public final class PaymentsWorkload implements ReplicationModel {
     private final int saleType;
     private final int purchaseType;
     private final int judgeType;
+    private final int inquiryType;
     private int strangers;
     private boolean finished;
 
@@ -112,6 +116,7 @@ public final class PaymentsWorkload implements ReplicationModel {
         this.saleType = kernel.eventType("payments: provider acts", this::saleContinues);
         this.purchaseType = kernel.eventType("payments: buys", this::buys);
         this.judgeType = kernel.eventType("payments: accepts", this::judges);
+        this.inquiryType = kernel.eventType("payments: asks what it missed", this::inquires);
     }
 
     @Override
@@ -144,8 +149,23 @@ public final class PaymentsWorkload implements ReplicationModel {
     private void awakeChanges(int peer, int source, long wakes, long b, long c, @Nullable Object body) {
         if (wakes == 1) {
             society.peers().get(peer).wakes(seconds());
+            if (seconds() > 0) {
+                at(
+                        seconds() + spec.news().withinSeconds() + 1,
+                        inquiryType,
+                        peer,
+                        Math.min(seconds() + DAY, awake.sleepsAt(peer, seconds())),
+                        0);
+            }
         } else {
             society.peers().get(peer).sleeps(seconds());
+        }
+    }
+
+    private void inquires(int peer, int source, long untilSeconds, long b, long c, @Nullable Object body) {
+        if (seconds() < untilSeconds) {
+            society.inquire(society.peers().get(peer), seconds());
+            at(seconds() + INQUIRY_SECONDS, inquiryType, peer, untilSeconds, 0);
         }
     }
 

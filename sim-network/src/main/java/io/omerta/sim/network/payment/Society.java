@@ -2,10 +2,12 @@ package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Hearsay;
+import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.random.RandomStream;
@@ -169,6 +171,42 @@ final class Society {
         Hearsay hearsay =
                 new Hearsay(words, peer -> asking.belief().spareMicros(peer, now), Math.max(1, lock.amountMicros()));
         return new Opinion(books.with(hearsay), said);
+    }
+
+    /**
+     * A peer asks its jury about the locks that it has slept through. Liars never sleep: they deny what honest providers were paid, and
+     * swear to all that the attacker's names were.
+     */
+    void inquire(PaymentPeer asking, long seconds) {
+        asking.books(seconds);
+        List<MoneyLock> open = asking.inquiry().open();
+        if (open.isEmpty()) {
+            return;
+        }
+        Jury jury = Jury.of(asking.id(), asking.belief(), MoneySetup.COMPANIONS, asking.clock(seconds));
+        for (PeerId member : jury.beliefMicros().keySet()) {
+            int number = names.peer(member);
+            if (number < 0) {
+                for (MoneyLock lock : open) {
+                    Word lie = names.provider(lock) < 0
+                            ? new Word(lock.amountMicros(), lock.amountMicros())
+                            : asking.books(seconds).hasRival(lock.id()) ? null : new Word(0, 0);
+                    asking.inquiry().hear(member, lock.id(), lie, true);
+                }
+            } else if (awake.isAwake(number, seconds)) {
+                PaymentPeer other = peers.get(number);
+                Books theirs = other.books(seconds);
+                for (MoneyLock lock : open) {
+                    asking.inquiry()
+                            .hear(
+                                    member,
+                                    lock.id(),
+                                    theirs.word(lock.id()).orElse(null),
+                                    other.inquiry().isSure(lock.id()));
+                }
+            }
+        }
+        asking.inquiry().decide(jury);
     }
 
     /** The locks on which it depends whether one counts: those of its account, those that pay it, and so on. */

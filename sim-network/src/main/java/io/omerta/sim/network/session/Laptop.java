@@ -7,6 +7,7 @@ import io.omerta.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * A peer on a computer whose lid is closed for a part of each day. Its memory is kept, its timers and its owner wait, and what
@@ -18,6 +19,7 @@ final class Laptop implements Machine {
 
     private final Machine peer;
     private final long awakeNanos;
+    private final Consumer<Boolean> lid;
 
     /** From the beginning of the run until the lid is next opened, or closed. */
     private final long firstNanos;
@@ -26,8 +28,12 @@ final class Laptop implements Machine {
     private final List<Input> waiting = new ArrayList<>();
     private boolean isAwake;
 
-    /** @param stream draws the hour at which its day begins */
-    Laptop(Machine peer, int awakeHours, RandomStream stream) {
+    /**
+     * @param stream draws the hour at which its day begins
+     * @param lid is told whether it is open, whenever that changes
+     */
+    Laptop(Machine peer, int awakeHours, RandomStream stream, Consumer<Boolean> lid) {
+        this.lid = lid;
         this.peer = peer;
         this.awakeNanos = TimeUnit.HOURS.toNanos(awakeHours);
         long intoTheDay = (long) (stream.nextDouble() * DAY_NANOS);
@@ -44,6 +50,7 @@ final class Laptop implements Machine {
             peer.on(nowNanos, input, effects);
             if (input instanceof Input.Start) {
                 isAwake = beginsAwake;
+                lid.accept(isAwake);
                 effects.startTimer(LID_TIMER, firstNanos);
             }
         } else if (!(input instanceof Input.MessageReceived)) {
@@ -53,6 +60,7 @@ final class Laptop implements Machine {
 
     private void turn(long nowNanos, Effects effects) {
         isAwake = !isAwake;
+        lid.accept(isAwake);
         effects.startTimer(LID_TIMER, isAwake ? awakeNanos : DAY_NANOS - awakeNanos);
         if (isAwake) {
             List<Input> missed = List.copyOf(waiting);

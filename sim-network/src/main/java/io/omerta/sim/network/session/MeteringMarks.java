@@ -3,6 +3,8 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Price;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
@@ -93,8 +95,10 @@ final class MeteringMarks implements SessionListener {
         session.receivedMicros = number(machine, "total");
         if (state.equals("ENDED")) {
             session.ended = true;
-            session.servedMicros = serves.test(node) ? number(machine, "owed") : 0;
         }
+        // A provider that goes down never ends its session: it has served what it had counted.
+        long counted = Price.ofSeconds(number(machine, "count") / 1000, session.rateMicros, MoneyTerms.AMOUNT_MAX);
+        session.servedMicros = !serves.test(node) ? 0 : state.equals("ENDED") ? number(machine, "owed") : counted;
     }
 
     private Metered session(SessionKey key) {

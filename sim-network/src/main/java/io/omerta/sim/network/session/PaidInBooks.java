@@ -12,6 +12,8 @@ import io.omerta.sim.network.session.check.SessionCheck;
 import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.stats.Observation;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,11 @@ final class PaidInBooks implements SessionCheck {
     /** A peer that has settled nothing for so long is down. */
     private static final long SILENT_SECONDS = 300;
 
+    /**
+     * A payment is judged at the first step so long after it, which peers take every hour: within a day, and before books forget its lock.
+     */
+    private static final long JUDGED_AFTER_NANOS = TimeUnit.HOURS.toNanos(23);
+
     /** One session as its provider sees it. */
     private static final class Sale {
         private final int provider;
@@ -44,12 +51,14 @@ final class PaidInBooks implements SessionCheck {
         private final long beganNanos;
         private long totalMicros;
         private long lastNanos;
+        private long paidNanos;
 
         private Sale(int provider, PeerId consumer, Hash lock, long beganNanos) {
             this.provider = provider;
             this.consumer = consumer;
             this.lock = lock;
             this.beganNanos = beganNanos;
+            this.paidNanos = beganNanos;
         }
     }
 
@@ -59,7 +68,12 @@ final class PaidInBooks implements SessionCheck {
     private final long allowanceMicros;
     private final Map<Hash, Sale> sales = new TreeMap<>();
     private final Findings findings = new Findings();
-    private long endSeconds;
+    private final List<Sale> open = new ArrayList<>();
+    private final long[] lost;
+    private long lookedNanos;
+    private long nowSeconds;
+    private double promisedMicros;
+    private double acceptedMicros;
     private long compared;
     private long unpaidMicros;
 
@@ -72,6 +86,7 @@ final class PaidInBooks implements SessionCheck {
         this.peers = peers;
         this.honest = honest;
         this.allowanceMicros = allowanceMicros;
+        this.lost = new long[population.nodes()];
     }
 
     @Override
@@ -96,41 +111,72 @@ final class PaidInBooks implements SessionCheck {
             if (Variables.of(machine, "lock_hash") instanceof Hash lock
                     && Variables.of(machine, "consumer") instanceof PeerId consumer
                     && Variables.of(machine, "total") instanceof Value.Int total) {
-                Sale sale = sales.computeIfAbsent(
-                        step.key().session(), any -> new Sale(step.node(), consumer, lock, step.timeNanos()));
-                sale.totalMicros = Math.max(sale.totalMicros, total.value());
+                Sale sale = sales.get(step.key().session());
+                if (sale == null) {
+                    sale = new Sale(step.node(), consumer, lock, step.timeNanos());
+                    sales.put(step.key().session(), sale);
+                    open.add(sale);
+                }
+                if (total.value() > sale.totalMicros) {
+                    sale.totalMicros = total.value();
+                    sale.paidNanos = step.timeNanos();
+                }
                 sale.lastNanos = step.timeNanos();
+            }
+        }
+        if (step.timeNanos() - lookedNanos >= TimeUnit.MINUTES.toNanos(1)) {
+            lookedNanos = step.timeNanos();
+            for (Iterator<Sale> all = open.iterator(); all.hasNext(); ) {
+                Sale sale = all.next();
+                if (lookedNanos >= sale.paidNanos + JUDGED_AFTER_NANOS) {
+                    all.remove();
+                    judge(sale, lookedNanos);
+                    countAcceptance(sale);
+                }
+            }
+        }
+    }
+
+    private void judge(Sale sale, long nowNanos) {
+        nowSeconds = TimeUnit.MILLISECONDS.toSeconds(SessionPopulation.EPOCH_MILLIS)
+                + TimeUnit.NANOSECONDS.toSeconds(nowNanos);
+        long paid =
+                honest.test(sale.provider) && nowNanos >= sale.lastNanos + COUNTS_AFTER_NANOS ? paidMicros(sale) : -1;
+        if (paid < 0) {
+            return;
+        }
+        compared++;
+        long missing = Math.max(0, sale.totalMicros - paid);
+        unpaidMicros += missing;
+        OptionalInt consumer = population.address(sale.consumer);
+        if (consumer.isEmpty() || !honest.test(consumer.getAsInt())) {
+            lost[sale.provider] += missing;
+        } else if (hasMissedNothing(sale.provider, sale)) {
+            findings.expect(
+                    missing == 0,
+                    nowNanos,
+                    () -> "node " + sale.provider + " was not paid " + missing
+                            + " micro-credits of an honest consumer: " + reason(sale));
+        }
+    }
+
+    /** Asks the books of all other honest peers, however long they have slept. */
+    private void countAcceptance(Sale sale) {
+        for (int node = 0; node < population.nodes(); node++) {
+            if (node != sale.provider && honest.test(node) && honest.test(sale.provider)) {
+                promisedMicros += sale.totalMicros;
+                acceptedMicros += peers.money(node)
+                        .map(money -> money.books().own())
+                        .filter(own -> own.counts(sale.lock))
+                        .map(own -> Math.min(sale.totalMicros, own.paidMicros(sale.lock)))
+                        .orElse(0L);
             }
         }
     }
 
     @Override
     public void ended(SessionBook book) {
-        endSeconds = TimeUnit.MILLISECONDS.toSeconds(SessionPopulation.EPOCH_MILLIS)
-                + TimeUnit.NANOSECONDS.toSeconds(book.horizonNanos());
-        long[] lost = new long[population.nodes()];
-        for (Sale sale : sales.values()) {
-            if (!honest.test(sale.provider) || book.horizonNanos() < sale.lastNanos + COUNTS_AFTER_NANOS) {
-                continue;
-            }
-            long paid = paidMicros(sale);
-            if (paid < 0) {
-                continue;
-            }
-            compared++;
-            long missing = Math.max(0, sale.totalMicros - paid);
-            unpaidMicros += missing;
-            OptionalInt consumer = population.address(sale.consumer);
-            if (consumer.isEmpty() || !honest.test(consumer.getAsInt())) {
-                lost[sale.provider] += missing;
-            } else if (hasMissedNothing(sale.provider, sale)) {
-                findings.expect(
-                        missing == 0,
-                        book.nowNanos(),
-                        () -> "node " + sale.provider + " was not paid " + missing
-                                + " micro-credits of an honest consumer: " + reason(sale));
-            }
-        }
+        open.forEach(sale -> judge(sale, book.horizonNanos()));
         for (int node = 0; node < lost.length; node++) {
             int provider = node;
             findings.expect(
@@ -179,7 +225,7 @@ final class PaidInBooks implements SessionCheck {
         Optional<MoneyNode> money = peers.money(node);
         if (money.isEmpty()
                 || !money.get().isAwake()
-                || money.get().books().nowSeconds() + SILENT_SECONDS < endSeconds) {
+                || money.get().books().nowSeconds() + SILENT_SECONDS < nowSeconds) {
             return false;
         }
         List<long[]> spans = money.get().books().awakeSpans();
@@ -206,6 +252,11 @@ final class PaidInBooks implements SessionCheck {
                         "books.unpaid",
                         "of what honest providers were promised there, what some honest peer does not count",
                         "cr",
-                        unpaidMicros / MICROS));
+                        unpaidMicros / MICROS),
+                new Observation(
+                        "books.accepted",
+                        "of what honest providers were promised, what other peers count within a day, sleepers too",
+                        "%",
+                        100 * acceptedMicros / promisedMicros));
     }
 }

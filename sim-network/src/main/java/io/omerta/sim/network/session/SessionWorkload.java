@@ -153,7 +153,7 @@ public final class SessionWorkload implements Workload {
         this.host = new SimHost(
                 network,
                 "protocol",
-                spec.isMetered() ? withLaptops(peers, streams) : peers,
+                spec.isMetered() && whole != null ? withLaptops(peers, whole, streams) : peers,
                 new SimHostOptions(
                         defaults.limits(),
                         HEADER_BYTES,
@@ -202,12 +202,16 @@ public final class SessionWorkload implements Workload {
         return watch.isHonest(node);
     }
 
-    private MachineFactory withLaptops(MachineFactory peers, RandomStreams streams) {
+    private MachineFactory withLaptops(MachineFactory peers, WholePeers whole, RandomStreams streams) {
         SessionsSpec.Metered metered = spec.metered();
         BitSet laptops =
                 new NodeSelection(nodes).select(metered.laptops(), streams.stream("sessions.laptops"), new BitSet());
         return node -> laptops.get(node)
-                ? new Laptop(peers.create(node), metered.awakeHours(), streams.stream("sessions.lids", node))
+                ? new Laptop(
+                        peers.create(node),
+                        metered.awakeHours(),
+                        streams.stream("sessions.lids", node),
+                        isOpen -> whole.lid(node, isOpen))
                 : peers.create(node);
     }
 

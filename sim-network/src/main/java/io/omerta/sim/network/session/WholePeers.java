@@ -27,6 +27,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.workload.SessionProtocol;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -68,6 +69,7 @@ final class WholePeers {
     private final SortedMap<PeerId, Long> grantsMicros = new TreeMap<>();
 
     private final List<byte[]> met;
+    private final BitSet closedLids = new BitSet();
 
     /** Honest peers as they run now, by node. */
     private final Peer[] running;
@@ -106,6 +108,16 @@ final class WholePeers {
         running[node] = peer;
     }
 
+    /** Nobody reaches a machine on a laptop whose lid is closed. */
+    void lid(int node, boolean isOpen) {
+        closedLids.set(node, !isOpen);
+    }
+
+    private boolean isReached(PeerId provider) {
+        OptionalInt node = population.address(provider);
+        return population.serves(provider) && (node.isEmpty() || !closedLids.get(node.getAsInt()));
+    }
+
     /** The money of an honest node; empty if it is not honest, or has none. */
     Optional<MoneyNode> money(int node) {
         return Optional.ofNullable(running[node]).flatMap(Peer::money);
@@ -134,7 +146,7 @@ final class WholePeers {
                 own == null ? transactions : own.known(),
                 addresses,
                 grantsMicros,
-                new ProviderMachines(population.machineOf(self.node()), population::serves, population::machineRuns),
+                new ProviderMachines(population.machineOf(self.node()), this::isReached, population::machineRuns),
                 limits);
         return new Peer(
                 money == null ? setup : setup.with(money.of(self.node())),

@@ -1,0 +1,258 @@
+package io.omerta.protocol.money.node;
+
+import io.omerta.protocol.money.Inquiry;
+import io.omerta.protocol.money.Jury;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Opening;
+import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.statement.SignedLock;
+import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a peer learns what happened while it slept: whom it asks about what and when, and what its books take from the answers. Locks
+ * of the last day come by gossip, and an {@link Inquiry} finds what became of them; for older ones there are {@link ToldBalances}.
+ * A peer that was always awake takes nothing from anybody.
+ */
+final class CatchingUp {
+
+    /** Locks, and accounts, of one question: ASKED_MAX of transaction 03. */
+    private static final int ASKED_MAX = 64;
+
+    /** QUERY_TIMEOUT of transaction 03: liars must not decide by answering first. */
+    private static final long ANSWER_SECONDS = 30;
+
+    /** After a question that brought nothing new. */
+    private static final long AGAIN_SECONDS = 600;
+
+    /** After a nap, until gossip has brought what there is. */
+    private static final long GOSSIP_SECONDS = 180;
+
+    private final MoneyNode node;
+    private final Hearing hearing;
+    private final Inquiry inquiry;
+    private final ToldBalances balances;
+    private @Nullable Question asked;
+    private List<PeerId> doubted = List.of();
+    private long askedSeconds;
+    private long dueSeconds;
+    private long tickedSeconds;
+    private long backSeconds;
+    private long sweptSeconds;
+    private long longestNapSeconds;
+    private int turn;
+
+    CatchingUp(MoneyNode node, Hearing hearing) {
+        this.node = node;
+        this.hearing = hearing;
+        this.inquiry = new Inquiry(node.books());
+        this.balances = new ToldBalances(node);
+    }
+
+    /** The peer is awake, and last was so long ago; the first time, the money of the network is so old. */
+    void woke(long napSeconds) {
+        longestNapSeconds = Math.max(longestNapSeconds, napSeconds);
+        if (napSeconds > MoneyTerms.DAY) {
+            balances.slept();
+        }
+        sweptSeconds = 0;
+    }
+
+    /** Whether there may be locks that it has never heard of, and never will. */
+    boolean hasGap() {
+        return longestNapSeconds > MoneyTerms.DAY;
+    }
+
+    /** An account seems to lack a lock, or money. */
+    void doubt(PeerId account) {
+        if (longestNapSeconds > MoneyTerms.HOUR
+                && node.terms().rules().contains(MoneyRule.VOUCH)
+                && balances.doubt(account)) {
+            dueSeconds = 0;
+        }
+    }
+
+    /** A new lock may follow one that is the last only here, and spend what was spent long ago. */
+    void heard(MoneyLock lock) {
+        if (hasGap()
+                && (!balances.isCompared(lock.account())
+                        || lock.provider().equals(node.identity().peerId()))) {
+            doubt(lock.account());
+        }
+    }
+
+    /** Whether to tell others what an account has; if this peer cannot know, it asks first. */
+    boolean vouchesFor(PeerId account) {
+        if (hasGap() && !balances.isCompared(account)) {
+            doubt(account);
+            return false;
+        }
+        return !balances.differs(account);
+    }
+
+    boolean isSure(Hash lock) {
+        return inquiry.isSure(lock);
+    }
+
+    void tick() {
+        long now = node.nowSeconds();
+        if (now - tickedSeconds > Presence.SILENCE_SECONDS) {
+            inquiry.forget();
+            asked = null;
+            backSeconds = now;
+        }
+        tickedSeconds = now;
+        if (asked != null && now - askedSeconds >= ANSWER_SECONDS) {
+            asked = null;
+            Jury jury = node.jury();
+            Map<Hash, Word> adopted = inquiry.decide(jury);
+            adopted.keySet().forEach(this::record);
+            // Balances are compared only once locks explain nothing more.
+            if (!adopted.isEmpty() || balances.decide(doubted, jury)) {
+                dueSeconds = 0;
+            }
+        }
+        if (now - sweptSeconds >= MoneyTerms.HOUR) {
+            sweptSeconds = now;
+            hearing.waitingAccounts().forEach(this::doubt);
+            doubt(node.identity().peerId());
+        }
+    }
+
+    /** What to ask now, if anything. */
+    Optional<Question> question() {
+        long now = node.nowSeconds();
+        if (asked != null || now < dueSeconds) {
+            return Optional.empty();
+        }
+        boolean isJustBack = now - backSeconds <= GOSSIP_SECONDS;
+        dueSeconds = isJustBack ? now : now + AGAIN_SECONDS;
+        List<MoneyLock> locks = locks();
+        // After a short nap its own hour settles most of what seems to lack.
+        boolean compares = !isJustBack && (hasGap() || now - backSeconds > MoneyTerms.HOUR + AGAIN_SECONDS);
+        doubted = compares ? balances.next(ASKED_MAX - 1) : List.of();
+        if (locks.isEmpty() && doubted.isEmpty()) {
+            return Optional.empty();
+        }
+        List<PeerId> members = node.jury().beliefMicros().keySet().stream()
+                .filter(node::mayAnswer)
+                .toList();
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+
+        // With an account in the question there is a word also from those with whom none of the locks stands.
+        List<PeerId> accounts = Stream.concat(
+                        doubted.stream(), Stream.of(node.identity().peerId()))
+                .distinct()
+                .toList();
+        asked = new Question(members, locks.stream().map(MoneyLock::id).toList(), accounts);
+        askedSeconds = now;
+        return Optional.of(asked);
+    }
+
+    /** First those that it would serve for; the others in turns, so that none stands in the way for ever. */
+    private List<MoneyLock> locks() {
+        List<MoneyLock> missed = new ArrayList<>(inquiry.open());
+        if (missed.size() > ASKED_MAX) {
+            Collections.rotate(missed, -turn);
+            turn = (turn + ASKED_MAX) % missed.size();
+        }
+        return Stream.concat(node.dealings().unrelied().stream(), missed.stream())
+                .distinct()
+                .limit(ASKED_MAX)
+                .toList();
+    }
+
+    /**
+     * Takes an answer. Of a lock that was asked about and has no word in it, it says that it does not stand.
+     *
+     * @param sure locks of which the witness says whether they count
+     */
+    void hear(PeerId witness, Map<Hash, Word> words, Set<Hash> sure, Map<PeerId, ToldBalances.Balance> told) {
+        if (asked != null && asked.witnesses().contains(witness)) {
+            asked.locks().forEach(lock -> inquiry.hear(witness, lock, words.get(lock), sure.contains(lock)));
+            told.forEach((account, balance) -> balances.hear(witness, account, balance));
+        }
+    }
+
+    /** If this is the lock that the jury has named as an account's last, the account begins anew with it, and with nothing beside. */
+    void offer(Struct statement) {
+        if (StatementReader.isLock(statement) && balances.lacks((Struct) statement.get(0))) {
+            node.reader()
+                    .signedLock(statement)
+                    .filter(signed -> signed.lock().isWellFormed(node.terms()))
+                    .ifPresent(this::beginWith);
+        }
+    }
+
+    private void beginWith(SignedLock signed) {
+        MoneyLock lock = signed.lock();
+        long now = node.nowSeconds();
+        // What became of a lock whose claims nobody passes on is in the balances.
+        long cap = now > lock.keptUntilSeconds() ? 0 : lock.amountMicros();
+        long micros = cap + node.books().chargeMicros(lock);
+        Opening opening =
+                new Opening(lock.account(), lock.before(), micros, micros, false, false, List.of(), List.of());
+        node.write(MoneyEntry.of(MoneyEntry.Kind.OPENED, now, ByteString.of(OpeningForm.CODEC.encode(opening))));
+        hearing.open(opening);
+        hearing.begin(signed, now);
+        node.books().adopt(lock.id(), new Word(0, cap));
+        record(lock.id());
+        balances.watch(lock.account(), now);
+    }
+
+    private void record(Hash lock) {
+        HeldStatements.Held held = node.held(lock);
+        Word word = node.books().word(lock).orElse(null);
+        if (held != null && word != null) {
+            byte[] bytes = ByteBuffer.allocate(Hash.BYTES + Long.BYTES)
+                    .put(lock.toByteArray())
+                    .putLong(word.capMicros())
+                    .array();
+            held.adopted = new MoneyEntry(
+                    MoneyEntry.Kind.ADOPTED,
+                    node.books().nowSeconds(),
+                    ByteString.of(bytes),
+                    word.paidMicros(),
+                    List.of());
+            node.write(held.adopted);
+        }
+    }
+
+    void restore(MoneyEntry entry) {
+        node.books().advance(entry.seconds() - 1);
+        byte[] bytes = entry.statement().toByteArray();
+        if (entry.kind() == MoneyEntry.Kind.CORRECTED) {
+            balances.correct(entry);
+        } else if (bytes.length == Hash.BYTES + Long.BYTES) {
+            HeldStatements.Held held = node.held(Hash.of(Arrays.copyOf(bytes, Hash.BYTES)));
+            if (held != null) {
+                held.adopted = entry;
+                node.books()
+                        .adopt(
+                                held.lock.id(),
+                                new Word(entry.micros(), ByteBuffer.wrap(bytes).getLong(Hash.BYTES)));
+            }
+        }
+    }
+
+    List<MoneyEntry> checkpoint() {
+        return balances.checkpoint();
+    }
+}

@@ -1,0 +1,193 @@
+package io.omerta.protocol.money.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.statement.MoneyForms;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
+import java.util.ArrayList;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Who has slept comes to the books of those who have not, and keeps them. */
+class CatchingUpTest {
+
+    private static final long AMOUNT = 10_000_000;
+    private static final long PAID = 4_000_000;
+    private static final int SELLER = 5;
+
+    private final MoneyMesh mesh = new MoneyMesh(7, 7);
+    private final MoneyMesh.Node owner = mesh.nodes.get(0);
+    private final MoneyMesh.Node sleeper = mesh.nodes.get(6);
+
+    @BeforeEach
+    void letEverybodyWakeUp() {
+        mesh.runMinutes(5);
+    }
+
+    @Test
+    void aPaymentOfTheNightCountsInTheMorningWithWhatWasBoughtForIt() {
+        sleeper.isAsleep = true;
+        pay(0, null, SELLER, AMOUNT, PAID);
+        mesh.runMinutes(70);
+        Hash spent = pay(SELLER, null, 2, PAID / 2, PAID / 4);
+        wakeAfterHours(15, 15);
+        assertTrue(sleeper.money.books().own().counts(spent));
+        assertSameBalances(0, SELLER, 2);
+        assertEquals(0, owner.questions, "who was always awake asks nobody");
+        mesh.runMinutes(180);
+        assertFalse(sleeper.money.books().firm().counts(spent), "hearsay makes nothing firm");
+        assertSameAfterRestarts(0, SELLER, 2);
+    }
+
+    @Test
+    void whoSleepsThroughAClosingDoesNotGiveTheMoneyBackToItsOwner() {
+        Struct lock = owner.lock(null, SELLER, AMOUNT);
+        owner.hear(lock);
+        mesh.runMinutes(20);
+        sleeper.isAsleep = true;
+        close(0, SELLER, mesh.id(lock), PAID);
+        wakeAfterHours(16, 150);
+        assertSameBalances(0, SELLER);
+        assertEquals(PAID, sleeper.money.books().firm().capMicros(mesh.id(lock)));
+    }
+
+    @Test
+    void aSellerThatClosesItsLidFindsItsMoneyInItsWallet() {
+        pay(0, null, sleeper.place, AMOUNT, PAID);
+        sleeper.isAsleep = true;
+        wakeAfterHours(16, 10);
+        assertEquals(PAID, Wallet.of(sleeper.money).freeMicros());
+    }
+
+    @Test
+    void ofTwoRivalsThatOneCountsWhichHadItsHourWhateverTwoLiarsSay() {
+        sleeper.isAsleep = true;
+        Hash sale = pay(0, null, SELLER, AMOUNT, PAID);
+        mesh.runMinutes(65);
+        Hash rival = pay(0, null, 1, AMOUNT, AMOUNT);
+        lie(rival, AMOUNT, AMOUNT, 1, 2);
+        wakeAfterHours(15, 90);
+        assertTrue(sleeper.money.books().own().counts(sale));
+        assertFalse(sleeper.money.books().isQuiet(rival));
+        assertSameAfterRestarts(0, SELLER, 1);
+    }
+
+    @Test
+    void ofTwoRivalsThatHadNoHourNoneCountsOnceTheHonestHaveGoneToSleep() {
+        sleeper.isAsleep = true;
+        pay(0, null, SELLER, AMOUNT, PAID);
+        Hash rival = pay(0, null, 1, AMOUNT, AMOUNT);
+        lie(rival, AMOUNT, AMOUNT, 1, 2);
+        wakeAfterHours(3, 15);
+        mesh.nodes.get(3).isAsleep = true;
+        mesh.nodes.get(4).isAsleep = true;
+        mesh.runMinutes(90);
+        assertTrue(sleeper.money.books().isKnown(rival));
+        assertFalse(sleeper.money.books().isQuiet(rival));
+    }
+
+    @Test
+    void wordsOfAWholeJuryPayNoMoreThanTheOwnerHasSigned() {
+        sleeper.isAsleep = true;
+        Hash sale = pay(0, null, SELLER, AMOUNT, PAID);
+        lie(sale, AMOUNT, 0, 0, 1, 2, 3, 4, 5);
+        wakeAfterHours(5, 10);
+        assertEquals(Optional.of(new Word(PAID, PAID)), sleeper.money.books().word(sale));
+    }
+
+    @Test
+    void whoWasAwayForDaysLearnsAnAccountWhenItMeetsIt() {
+        Hash first = pay(0, null, SELLER, AMOUNT, PAID);
+        sleeper.isAsleep = true;
+        Hash last = pay(0, pay(0, first, sleeper.place, AMOUNT, PAID), SELLER, AMOUNT, PAID);
+        wakeAfterHours(40, 10);
+        assertEquals(PAID, Wallet.of(sleeper.money).freeMicros());
+        Hash next = pay(0, last, 2, AMOUNT, PAID);
+        Hash spent = pay(SELLER, null, 3, PAID + 1, PAID);
+        mesh.runMinutes(10);
+        assertTrue(sleeper.money.books().isKnown(next));
+        assertTrue(sleeper.money.books().isKnown(spent));
+        mesh.runMinutes(180);
+        assertSameBalances(0, 2, 3, SELLER, sleeper.place);
+        assertSameAfterRestarts(0, 2, 3, SELLER, sleeper.place);
+    }
+
+    @Test
+    void moneyThatWasSpentLongAgoDoesNotCountAgainWithWhoWasAway() {
+        sleeper.isAsleep = true;
+        pay(0, pay(0, null, SELLER, 9 * AMOUNT, 9 * AMOUNT), SELLER, PAID, PAID);
+        wakeAfterHours(40, 10);
+        Struct again = owner.lock(null, sleeper.place, 9 * AMOUNT);
+        assertEquals(Hearing.Result.NEW, sleeper.hear(again));
+        mesh.runMinutes(130);
+        assertEquals(Beginning.NEVER, sleeper.money.dealings().begins(mesh.id(again)));
+        assertSameBalances(0);
+        assertSameAfterRestarts(0);
+    }
+
+    @Test
+    void anHourDoesNotPassInSleepWhenTheJournalIsReadAgain() {
+        Struct lock = owner.lock(null, SELLER, AMOUNT);
+        owner.hear(lock);
+        mesh.runMinutes(10);
+        sleeper.isAsleep = true;
+        mesh.runMinutes(180);
+        sleeper.hear(owner.lock(null, 1, AMOUNT));
+        sleeper.start();
+        assertFalse(sleeper.money.books().isQuiet(mesh.id(lock)));
+    }
+
+    private Hash pay(int from, @Nullable Hash before, int to, long amount, long total) {
+        Struct lock = mesh.nodes.get(from).lock(before, to, amount);
+        assertEquals(Hearing.Result.NEW, mesh.nodes.get(from).hear(lock));
+        mesh.runMinutes(1);
+        close(from, to, mesh.id(lock), total);
+        return mesh.id(lock);
+    }
+
+    private void close(int from, int to, Hash lock, long total) {
+        MoneyMesh.Node payer = mesh.nodes.get(from);
+        payer.hear(
+                mesh.nodes.get(to).writer().closing(lock, total, payer.writer().receipt(lock, total)));
+        mesh.runMinutes(1);
+    }
+
+    private void lie(Hash lock, long paid, long cap, int... liars) {
+        for (int liar : liars) {
+            mesh.nodes.get(liar).lies = ValueList.of(
+                    Struct.of(MoneyForms.WORD.shape(), lock, new Value.Int(paid), new Value.Int(cap), Value.Bool.TRUE));
+        }
+    }
+
+    private void wakeAfterHours(int hours, int awakeMinutes) {
+        mesh.runMinutes(60L * hours);
+        sleeper.isAsleep = false;
+        mesh.runMinutes(awakeMinutes);
+    }
+
+    private void assertSameAfterRestarts(int... accounts) {
+        sleeper.start();
+        assertSameBalances(accounts);
+        sleeper.journal = new ArrayList<>(sleeper.money.checkpoint());
+        sleeper.start();
+        assertSameBalances(accounts);
+    }
+
+    private void assertSameBalances(int... accounts) {
+        for (int account : accounts) {
+            assertEquals(
+                    mesh.nodes.get(3).money.books().own().freeMicros(mesh.peer(account)),
+                    sleeper.money.books().own().freeMicros(mesh.peer(account)),
+                    "account " + account);
+        }
+    }
+}
