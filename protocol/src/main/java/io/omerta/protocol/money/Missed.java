@@ -30,10 +30,9 @@ final class Missed {
         if (standing.paidMicros >= standing.capMicros) {
             return false;
         }
-        boolean isOpen = nowSeconds > lock.deadlineSeconds();
-        for (ShownClaim claim : heard.claims) {
-            isOpen |= claim.isLast() || claim.worthMicros() > standing.paidMicros;
-        }
+        // Receipts of a session that goes on still have their hour here.
+        boolean isOpen =
+                nowSeconds > lock.deadlineSeconds() || heard.claims.stream().anyMatch(ShownClaim::isLast);
         return isOpen && hasSlept(lock, Math.min(nowSeconds, lock.deadlineSeconds() + MoneyTerms.HOUR));
     }
 

@@ -107,7 +107,7 @@ final class MoneyHarness {
             identities.forEach(identity -> introduced.put(identity.peerId(), believedMicros));
         }
         MoneyTerms terms = MoneyTerms.of(Map.of(identities.get(CONSUMER).peerId(), FUNDS));
-        MoneySetup setup = new MoneySetup(terms, introduced, 0, RATE);
+        MoneySetup setup = new MoneySetup(terms, introduced, 0, RATE, false, nowMillis());
         for (int i = 0; i < count; i++) {
             addresses.put(identities.get(i).peerId(), i);
             peers.add(new MoneyPeer(this, i, identities.get(i), setup));

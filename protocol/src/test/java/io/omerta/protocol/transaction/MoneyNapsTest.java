@@ -204,7 +204,7 @@ class MoneyNapsTest {
         harness.runSeconds(5 * MINUTE);
         Question question = sleeper.money.question().orElseThrow();
         assertEquals(List.of(lock), question.locks());
-        assertEquals(List.of(harness.peer(CONSUMER)), question.accounts());
+        assertEquals(List.of(harness.peer(7)), question.accounts());
         assertEquals(7, question.witnesses().size());
         assertTrue(!sleeper.money.mine(1).counts(lock));
         MoneyScripts.ask(
