@@ -34,6 +34,7 @@ final class MoneyPart {
     private final TreeMap<PeerId, Long> silent = new TreeMap<>();
 
     private boolean isAnnouncing;
+    private boolean isStarted;
 
     MoneyPart(MoneyNode node, PeerObserver observer) {
         this.node = node;
@@ -79,11 +80,15 @@ final class MoneyPart {
                 return peer.keepsEntries();
             }
         });
-        node.advance(nowMillis);
+        // Books never go back: before the journal is read, this would make all of it news of this moment.
+        if (isStarted) {
+            node.advance(nowMillis);
+        }
     }
 
     void start(List<byte[]> journal, Surroundings peer) {
         node.start(journal, peer.nowMillis());
+        isStarted = true;
         peer.startTimer(TICK_TIMER, MoneyNode.TICK_MILLIS);
     }
 

@@ -81,6 +81,23 @@ class MoneyOfPeersTest {
     }
 
     @Test
+    void whatCountedBeforeARestartCountsAtOnceAfterIt() {
+        PeerMesh mesh = mesh();
+        ByteString salt = ByteString.of(new byte[] {1});
+        SessionKey gift = new SessionKey("00@2", SessionId.of(mesh.peer(OWNER), salt, mesh.hasher), "Consumer");
+        mesh.trigger(OWNER, gift, "pay", salt, mesh.peer(WATCHED), new Value.Int(5_000_000));
+        mesh.runSeconds(4_000);
+        long free = money(mesh, WATCHED).books().own().freeMicros(mesh.peer(WATCHED));
+        assertTrue(free >= MoneySetup.INTRODUCED_MICROS + 5_000_000);
+        PeerNode node = mesh.nodes.get(WATCHED);
+        for (String from : List.of("its journal", "a compacted one")) {
+            node.run();
+            assertEquals(free, money(mesh, WATCHED).books().own().freeMicros(mesh.peer(WATCHED)), from);
+            node.journal.replace(Peer.compacted(node.setup(), mesh.nowNanos, node.journal.readAll()));
+        }
+    }
+
+    @Test
     void aNeighbourThatKnowsVersionOneAloneIsNoticedUntilItIsUpgraded() {
         PeerMesh mesh = mesh();
         MoneySetup money = mesh.money;
