@@ -123,7 +123,13 @@ public final class LivePeer implements AutoCloseable {
             return metered == null
                     ? ofVersion1
                     : ofVersion1.with(new MoneySetup(
-                            metered.money(), new TreeMap<>(), MoneySetup.COMPANIONS, rateMicros, true, 0));
+                            metered.money(),
+                            new TreeMap<>(),
+                            MoneySetup.COMPANIONS,
+                            rateMicros,
+                            true,
+                            0,
+                            metered.carried()));
         }
     }
 

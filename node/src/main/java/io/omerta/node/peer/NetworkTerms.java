@@ -2,6 +2,7 @@ package io.omerta.node.peer;
 
 import io.omerta.protocol.health.Beacon;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.ByteString;
@@ -42,8 +43,16 @@ public record NetworkTerms(
      *
      * @param parameters of the transactions, by name, where they are other than shipped
      * @param accountsMicros all money that there is, and who has it when the network begins
+     * @param carried what sessions of version 1 have changed of that
      */
-    public record Metered(SortedMap<String, Value> parameters, SortedMap<PeerId, Long> accountsMicros) {
+    public record Metered(
+            SortedMap<String, Value> parameters, SortedMap<PeerId, Long> accountsMicros, CarriedBalances carried) {
+
+        /** Of a network that carries nothing over from version 1. */
+        public Metered(SortedMap<String, Value> parameters, SortedMap<PeerId, Long> accountsMicros) {
+            this(parameters, accountsMicros, CarriedBalances.NONE);
+        }
+
         public Metered {
             parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
             accountsMicros = Collections.unmodifiableSortedMap(new TreeMap<>(accountsMicros));
@@ -98,7 +107,7 @@ public record NetworkTerms(
             @Nullable Metered metered) {
         List<TransactionSpec> transactions = new ArrayList<>(transactions(1, parameters));
         if (metered != null) {
-            metered.money();
+            metered.carried().requireCoveredBy(metered.money());
             transactions.addAll(transactions(2, metered.parameters()));
         }
         return new NetworkTerms(parameters, transactions, grantsMicros, start, metered);

@@ -3,14 +3,16 @@ package io.omerta.node.service;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.SortedMap;
 
-/** What the members of a network agree on, as it comes to a new member, and as it changes once. */
+/** What the members of a network agree on, as it comes to a new member, and as it changes. */
 public final class AgreedTerms {
     private AgreedTerms() {}
 
@@ -34,31 +36,60 @@ public final class AgreedTerms {
      * @throws NodeRefusedException if there is money already, or the node runs
      */
     public static void give(NodeFolder folder, SortedMap<PeerId, Long> accountsMicros) {
-        folder.requireNode();
-        if (folder.isInUse()) {
-            throw new NodeRefusedException(folder.root() + ": the node runs; stop it first, with \"omerta node stop\"");
-        }
-        NetworkTerms terms = folder.networkTerms();
+        NetworkTerms terms = ofStopped(folder);
         NetworkTerms.Metered metered = terms.metered();
         if (metered == null || !metered.accountsMicros().isEmpty()) {
             throw new NodeRefusedException(
                     "this network has money already; whoever has some can give it, with \"omerta node pay\"");
         }
+        replace(folder, terms, new NetworkTerms.Metered(metered.parameters(), accountsMicros));
+    }
+
+    /**
+     * Takes the balances of version 1 that another member has listed.
+     *
+     * @throws NodeRefusedException if they are of other grants, or older than those that the node has, or the node runs
+     */
+    public static void carry(NodeFolder folder, NetworkTerms.Metered theirs) {
+        NetworkTerms terms = ofStopped(folder);
+        NetworkTerms.Metered own = terms.metered();
+        if (own == null
+                || terms.grantsMicros().isEmpty()
+                || !own.accountsMicros().equals(theirs.accountsMicros())) {
+            throw new NodeRefusedException(
+                    "this invite carries over other money than the terms of the node have granted in version 1");
+        }
+        if (theirs.carried().fromSeconds() < own.carried().fromSeconds()) {
+            throw new NodeRefusedException("the node has a later list of balances, for "
+                    + Instant.ofEpochSecond(own.carried().fromSeconds()) + "; ask for a new invite");
+        }
+        replace(folder, terms, new NetworkTerms.Metered(own.parameters(), own.accountsMicros(), theirs.carried()));
+    }
+
+    private static NetworkTerms ofStopped(NodeFolder folder) {
+        folder.requireNode();
+        if (folder.isInUse()) {
+            throw new NodeRefusedException(folder.root() + ": the node runs; stop it first, with \"omerta node stop\"");
+        }
+        return folder.networkTerms();
+    }
+
+    static void replace(NodeFolder folder, NetworkTerms terms, NetworkTerms.Metered metered) {
         Path next = folder.root().resolve("terms.next");
         try {
             Files.deleteIfExists(next);
-            TermsFile.write(
-                    next,
-                    NetworkTerms.of(
-                            terms.parameters(),
-                            terms.grantsMicros(),
-                            terms.start(),
-                            new NetworkTerms.Metered(metered.parameters(), accountsMicros)));
+            TermsFile.write(next, NetworkTerms.of(terms.parameters(), terms.grantsMicros(), terms.start(), metered));
             Files.move(next, folder.terms(), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new NodeRefusedException(folder.terms() + ": cannot be written: " + FileTrouble.reason(e), e);
         } catch (IllegalArgumentException e) {
             throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** The balances of version 1 that the terms of a node carry over. */
+    public static CarriedBalances carried(NodeFolder folder) {
+        NetworkTerms.Metered metered = folder.networkTerms().metered();
+        return metered == null ? CarriedBalances.NONE : metered.carried();
     }
 }

@@ -52,6 +52,10 @@ final class NodeAdmin implements AdminSocket.Handler {
             case "tx" -> sessions(request.path("session").asText());
             case "chain" -> chain(count(request.path("blocks").asText("" + BLOCKS_USUAL)));
             case "wallet" -> new NodeMoney(node).wallet();
+            case "carry" -> FirstBalances.list(
+                    node,
+                    request.path("hours").asLong(),
+                    request.path("without_absent").asBoolean());
             case "pay" -> new NodeMoney(node)
                     .pay(
                             peer(request.path("peer").asText()),

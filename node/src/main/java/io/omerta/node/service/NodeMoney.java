@@ -10,6 +10,7 @@ import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.session.SessionCommand;
@@ -76,6 +77,12 @@ final class NodeMoney {
             answer.put(
                     "note",
                     "this node hears too few of those it trusts, so what others pay does not begin to count here yet");
+        }
+        if (!node.folder().networkTerms().grantsMicros().isEmpty()
+                && terms().carried().equals(CarriedBalances.NONE)) {
+            answer.put(
+                    "version_1",
+                    "what was earned and spent in version 1 is not in here; \"omerta node money --carry-over\" adds it");
         }
         Map<Hash, Long> running = running();
         ArrayNode payments = answer.putArray("payments");

@@ -5,6 +5,7 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
 import io.omerta.protocol.health.Beacon;
+import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
 import io.omerta.protocol.wire.CanonicalEncoder;
@@ -30,6 +31,10 @@ final class TermsFile {
     private static final StructShape SHAPE =
             StructShape.of("NETWORK_TERMS", "parameters", "grants", "start", "metered");
     private static final StructShape METERED = StructShape.of("METERED", "parameters", "accounts");
+    /** Earlier programs refuse this, instead of reading it without the balances. */
+    private static final StructShape CARRYING_SHAPE =
+            StructShape.of("NETWORK_TERMS", "parameters", "grants", "start", "metered", "carried_from", "carried");
+
     private static final StructShape PAIR = StructShape.of("PAIR", "key", "value");
     private static final StructShape START = StructShape.of("START", "beacon", "anchor_chain");
 
@@ -48,8 +53,7 @@ final class TermsFile {
     static byte[] encode(NetworkTerms terms) {
         NetworkTerms.FirstBeacon start = terms.start();
         NetworkTerms.Metered metered = terms.metered();
-        return CanonicalEncoder.encode(Struct.of(
-                SHAPE,
+        List<Value> values = new ArrayList<>(List.of(
                 pairs(terms.parameters()),
                 amounts(terms.grantsMicros()),
                 start == null
@@ -58,6 +62,12 @@ final class TermsFile {
                 metered == null
                         ? Value.Absent.INSTANCE
                         : Struct.of(METERED, pairs(metered.parameters()), amounts(metered.accountsMicros()))));
+        if (metered == null || metered.carried().equals(CarriedBalances.NONE)) {
+            return CanonicalEncoder.encode(Struct.of(SHAPE, values));
+        }
+        values.add(new Value.Int(metered.carried().fromSeconds()));
+        values.add(amounts(metered.carried().changesMicros()));
+        return CanonicalEncoder.encode(Struct.of(CARRYING_SHAPE, values));
     }
 
     private static ValueList pairs(SortedMap<String, Value> parameters) {
@@ -95,7 +105,7 @@ final class TermsFile {
     static NetworkTerms decode(byte[] bytes) {
         if (new CanonicalDecoder().decode(bytes) instanceof Decoded.Accepted accepted
                 && accepted.value() instanceof Struct terms
-                && (terms.shape().equals(SHAPE) || terms.shape().equals(FIRST_SHAPE))) {
+                && List.of(FIRST_SHAPE, SHAPE, CARRYING_SHAPE).contains(terms.shape())) {
             try {
                 return terms(terms);
             } catch (ClassCastException | IllegalArgumentException e) {
@@ -115,8 +125,11 @@ final class TermsFile {
             // Of all that members of such a network know, only this is the same for everybody.
             metered = new NetworkTerms.Metered(new TreeMap<>(), grants);
         } else {
+            CarriedBalances carried = terms.shape().equals(CARRYING_SHAPE)
+                    ? new CarriedBalances(((Value.Int) terms.get(4)).value(), amounts(terms.get(5)))
+                    : CarriedBalances.NONE;
             metered = terms.get(3) instanceof Struct of2
-                    ? new NetworkTerms.Metered(parameters(of2.get(0)), amounts(of2.get(1)))
+                    ? new NetworkTerms.Metered(parameters(of2.get(0)), amounts(of2.get(1)), carried)
                     : null;
         }
         return NetworkTerms.of(parameters(terms.get(0)), grants, start, metered);

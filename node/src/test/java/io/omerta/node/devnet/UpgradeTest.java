@@ -78,6 +78,11 @@ class UpgradeTest {
             PeerId provider = network.members.get(PROVIDER).id();
             long income = Owners.look(network.members.get(PROVIDER), peer -> peer.incomeMicros(provider));
             assertEquals(GRANT + paid, income);
+            assertEquals(
+                    income,
+                    Owners.look(network.members.get(PROVIDER), peer -> peer.settledIncomes()
+                                    .holdingsMicros())
+                            .get(provider));
 
             lock(network, owners, (byte) 2);
             owners.await("a second one is refused", () -> network.members

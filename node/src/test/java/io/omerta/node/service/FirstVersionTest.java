@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.config.ConfigKey;
@@ -11,7 +12,12 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.ops.EventLog;
+import io.omerta.node.peer.NetworkTerms;
+import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -101,5 +107,50 @@ class FirstVersionTest {
                 InviteLink.parse(link, Instant.parse("2026-12-24T00:00:00Z"))
                         .key()
                         .networkId());
+    }
+
+    @Test
+    void whatWasEarnedAndSpentIsCarriedOverByOneMemberAndTakenByAnother() {
+        NodeFolder consumer = new NodeFolder(temporary.resolve("session/node-1"));
+        NodeFolder provider = new NodeFolder(temporary.resolve("session/node-2"));
+        Struct settlement;
+        try (RunningNode node = start(consumer)) {
+            Chain chain = node.look(Peer::chain);
+            settlement = chain.blocks(chain.height()).stream()
+                    .filter(block -> block.type().equals("BALANCE_UNLOCK"))
+                    .map(block -> (Struct) field(block.body(), "settlement"))
+                    .findFirst()
+                    .orElseThrow();
+            assertTrue(new NodeMoney(node).wallet().has("version_1"));
+            String refusal =
+                    String.valueOf(assertThrows(NodeRefusedException.class, () -> FirstBalances.list(node, 0, false))
+                            .getMessage());
+            assertTrue(refusal.startsWith("this node lacks the chains of "), refusal);
+            FirstBalances.list(node, 0, true);
+        }
+        NetworkTerms.Metered before =
+                Objects.requireNonNull(provider.networkTerms().metered());
+        AgreedTerms.carry(
+                provider, Objects.requireNonNull(consumer.networkTerms().metered()));
+        assertThrows(NodeRefusedException.class, () -> AgreedTerms.carry(provider, before));
+
+        long paid = ((Value.Int) field(settlement, "payment")).value();
+        long burnt = ((Value.Int) field(settlement, "burn")).value();
+        assertTrue(paid + burnt > 0);
+        for (NodeFolder folder : List.of(consumer, provider, provider)) {
+            try (RunningNode node = start(folder)) {
+                assertEquals(paid, change(node, (PeerId) field(settlement, "provider")));
+                assertEquals(-paid - burnt, change(node, (PeerId) field(settlement, "consumer")));
+            }
+        }
+    }
+
+    private static Value field(Struct struct, String name) {
+        return Objects.requireNonNull(struct.get(name));
+    }
+
+    private static long change(RunningNode node, PeerId account) {
+        return node.look(peer -> peer.money().orElseThrow().books().own().freeMicros(account))
+                - node.folder().networkTerms().grantsMicros().getOrDefault(account, 0L);
     }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -150,6 +151,13 @@ public final class SettledIncomes implements Incomes {
     @Override
     public long chargedMicros(Hash session) {
         return charges.getOrDefault(session, 0L);
+    }
+
+    /** What each peer owns: its balance, and what it has in escrows that are not settled. */
+    public SortedMap<PeerId, Long> holdingsMicros() {
+        SortedMap<PeerId, Long> holdings = new TreeMap<>(ledger.balances());
+        ledger.escrows().values().forEach(escrow -> holdings.merge(escrow.consumer(), escrow.micros(), Math::addExact));
+        return holdings;
     }
 
     /** Where the money is that was granted, by what this node knows. */

@@ -1,6 +1,7 @@
 package io.omerta.protocol.peer;
 
 import io.omerta.protocol.account.PeerKnowledge;
+import io.omerta.protocol.account.SettledIncomes;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.chain.SignedHeader;
@@ -165,6 +166,11 @@ public final class Peer implements Machine {
     /** What a peer was ever given or paid in version 1, as far as known, in micro-credits; nothing if he is proved a liar. */
     public long incomeMicros(PeerId peer) {
         return parts.incomesOfTheHonest.micros(peer);
+    }
+
+    /** The money of version 1, as far as this peer has seen proof of it. */
+    public SettledIncomes settledIncomes() {
+        return parts.incomes;
     }
 
     /**

@@ -62,7 +62,11 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         /** What others have found of a lock: its hash and its cap, and what is paid. */
         ADOPTED,
         /** By how much others have found a balance to be higher. */
-        CORRECTED
+        CORRECTED,
+        /** What is added to an account for its sessions of version 1. */
+        CARRIED,
+        /** How much of that is in the account as it is opened. */
+        WAS_CARRIED
     }
 
     static final ByteString NOTHING = ByteString.of(new byte[0]);

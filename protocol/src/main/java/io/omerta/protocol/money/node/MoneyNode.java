@@ -72,6 +72,7 @@ public final class MoneyNode {
     private final Spreading spreading;
     private final HeardWords words = new HeardWords();
     private final CatchingUp catchingUp;
+    private final Carrying carrying = new Carrying(this);
     private final Presence presence = new Presence();
     private final TreeMap<PeerId, TokenBucket> rates = new TreeMap<>();
     private final Promises promises;
@@ -124,6 +125,7 @@ public final class MoneyNode {
             sleep();
         }
         at(nowMillis);
+        carrying.look();
         if (journal.isEmpty()) {
             setup.introducedMicros().forEach((name, micros) -> {
                 belief.deal(name, micros, nowSeconds);
@@ -150,9 +152,14 @@ public final class MoneyNode {
                     hearing.open(read.record());
                 }
             }
-            case RECALLED -> reader.parse(entry.statement().toByteArray()).ifPresent(promises::recall);
+            case RECALLED -> {
+                // It was written between two lives.
+                sleep();
+                reader.parse(entry.statement().toByteArray()).ifPresent(promises::recall);
+            }
             case KEPT, BEGUN, WITNESSED, CLOSED -> promises.restore(entry);
             case ADOPTED, CORRECTED -> catchingUp.restore(entry);
+            case CARRIED, WAS_CARRIED -> carrying.take(entry);
             case ASLEEP -> sleep();
             case AWAKE -> wake(entry.seconds());
             case ALIVE -> aliveSeconds = entry.seconds();
@@ -249,6 +256,7 @@ public final class MoneyNode {
                     || books.own().counts(lock)
                             && books.own().paidMicros(lock) == books.own().capMicros(lock));
         }
+        carrying.look();
         catchingUp.tick();
         hearing.retry(nowSeconds);
         dealings.look();
@@ -343,6 +351,7 @@ public final class MoneyNode {
         entries.addAll(promises.checkpoint());
         entries.addAll(dealings.checkpoint());
         entries.addAll(catchingUp.checkpoint());
+        entries.addAll(carrying.checkpoint());
         List<byte[]> journal = new ArrayList<>();
         for (Opening opening : books.openings()) {
             ByteString encoded = ByteString.of(OpeningForm.CODEC.encode(opening));

@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collections;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  * @param rateMicros price of an hour that it offers
  * @param isSmall whether the network may still be so small that a peer believes fewer than its companions: then these are enough
  * @param fromMillis from when on no lock of version 1 begins at this peer
+ * @param carried what sessions of version 1 have changed of the grants
  */
 public record MoneySetup(
         MoneyTerms terms,
@@ -22,7 +24,8 @@ public record MoneySetup(
         int companions,
         long rateMicros,
         boolean isSmall,
-        long fromMillis) {
+        long fromMillis,
+        CarriedBalances carried) {
     /** As many as it takes so that one liar among them does not decide what this peer hears. */
     public static final int COMPANIONS = 3;
 
@@ -32,6 +35,17 @@ public record MoneySetup(
     /** Of a peer in a large network that has known no other version. */
     public MoneySetup(MoneyTerms terms, SortedMap<PeerId, Long> introducedMicros, int companions, long rateMicros) {
         this(terms, introducedMicros, companions, rateMicros, false, 0);
+    }
+
+    /** Of a peer in a network that carries nothing over from version 1. */
+    public MoneySetup(
+            MoneyTerms terms,
+            SortedMap<PeerId, Long> introducedMicros,
+            int companions,
+            long rateMicros,
+            boolean isSmall,
+            long fromMillis) {
+        this(terms, introducedMicros, companions, rateMicros, isSmall, fromMillis, CarriedBalances.NONE);
     }
 
     public MoneySetup {

@@ -4,6 +4,7 @@ import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.crypto.Verifier;
+import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementWriter;
@@ -35,6 +36,7 @@ final class MoneyMesh {
     final List<Node> nodes = new ArrayList<>();
     final StatementReader reader;
     final MoneyTerms terms;
+    CarriedBalances carried = CarriedBalances.NONE;
     long verifications;
     long messages;
     long bytes;
@@ -76,7 +78,7 @@ final class MoneyMesh {
             neighbours(place).forEach(other -> introduced.put(peer(other), MoneySetup.INTRODUCED_MICROS));
             money = new MoneyNode(
                     identity,
-                    new MoneySetup(terms, introduced, MoneySetup.COMPANIONS, 2_000_000, false, FOUNDED_MILLIS),
+                    new MoneySetup(terms, introduced, MoneySetup.COMPANIONS, 2_000_000, false, FOUNDED_MILLIS, carried),
                     new MoneyObserver() {
                         @Override
                         public void refused(StatementRefusal reason) {

@@ -1,0 +1,69 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.peer.NetworkTerms;
+import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/** Lists what members have earned and spent in version 1, by the chains that a running node has verified, and writes it into its terms. */
+final class FirstBalances {
+
+    private static final long HOURS_MAX = 30 * 24;
+
+    private record Seen(
+            SortedMap<PeerId, Long> changesMicros, List<PeerId> absent, long escrowsMicros, long nowSeconds) {}
+
+    private FirstBalances() {}
+
+    /**
+     * @param hours until the list counts
+     * @param withoutAbsent whether it is made although chains are missing
+     */
+    static ObjectNode list(RunningNode node, long hours, boolean withoutAbsent) {
+        NetworkTerms terms = node.folder().networkTerms();
+        NetworkTerms.Metered metered = terms.metered();
+        if (metered == null || terms.grantsMicros().isEmpty()) {
+            throw new NodeRefusedException("this network had no money of version 1, so there is nothing to carry over");
+        }
+        if (hours < 0 || hours > HOURS_MAX) {
+            throw new NodeRefusedException("--hours is 0 to " + HOURS_MAX + ", but was " + hours);
+        }
+        Seen seen = node.look(peer -> seen(peer, terms));
+        if (!seen.absent().isEmpty() && !withoutAbsent) {
+            throw new NodeRefusedException(
+                    "this node lacks the chains of "
+                            + seen.absent().stream().map(node.names()::text).collect(Collectors.joining(", "))
+                            + ", so what they have paid may be missing; try again when they are connected, or add --without-absent");
+        }
+        long from = Math.max(
+                seen.nowSeconds() + hours * MoneyTerms.HOUR, metered.carried().fromSeconds() + 1);
+        AgreedTerms.replace(
+                node.folder(),
+                terms,
+                new NetworkTerms.Metered(
+                        metered.parameters(),
+                        metered.accountsMicros(),
+                        new CarriedBalances(from, seen.changesMicros())));
+        return new JsonMapper().createObjectNode().put("escrows_micros", seen.escrowsMicros());
+    }
+
+    private static Seen seen(Peer peer, NetworkTerms terms) {
+        SortedMap<PeerId, Long> changes = peer.settledIncomes().holdingsMicros();
+        terms.grantsMicros().forEach((account, micros) -> changes.merge(account, -micros, Long::sum));
+        List<PeerId> absent = changes.keySet().stream()
+                .filter(account -> !account.equals(peer.chain().owner()) && peer.knows(account) < 0)
+                .toList();
+        changes.values().removeIf(micros -> micros == 0);
+        return new Seen(
+                changes,
+                absent,
+                peer.settledIncomes().totals().escrowsMicros(),
+                peer.money().orElseThrow().books().nowSeconds());
+    }
+}
