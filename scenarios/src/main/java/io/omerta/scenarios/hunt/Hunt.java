@@ -150,7 +150,7 @@ public final class Hunt implements Experiment {
                     && !known.contains(violation.id())
                     && !FirstFailure.wantsSomething(scenario, violation.id())) {
                 ScenarioDraft alone = FirstFailure.expectingOnly(draft, violation.id());
-                if (alone.length(Trials.CHANGES) > 0 && !trials.isOwedToChanges(alone, violation.id(), mostEvents)) {
+                if (Trials.isChanged(alone) && !trials.isOwedToChanges(alone, violation.id(), mostEvents)) {
                     anyway.add(violation.id());
                 } else {
                     found = new Failing(alone, violation, trial.events());

@@ -32,6 +32,7 @@ final class HuntSpace {
     private static final int LOCKS = 2;
     private static final int LIES = 6;
     private static final int MOVES = 2;
+    private static final int ROUTES = 2;
     private static final int DRAWN = 200;
 
     /** Attacks on money: each is a whole one, so that there have to be many. */
@@ -92,7 +93,17 @@ final class HuntSpace {
                     IntStream.range(0, DRAWN_ATTACKS)
                             .mapToObj(any -> String.join(AND, WrittenMoves.drawn(payments, nodes, attacks)))
                             .toList(),
-                    0);
+                    1);
+            MoneyRoutes routes = new MoneyRoutes(payments, nodes, streams.stream("hunt.routes"));
+            for (int i = 1; i <= ROUTES; i++) {
+                String route = "route-" + i;
+                add(
+                        Kind.MONEY,
+                        IntStream.range(0, DRAWN_ATTACKS)
+                                .mapToObj(any -> String.join(AND, routes.next(route)))
+                                .toList(),
+                        0.5);
+            }
             return;
         }
         long busyNanos = busyNanos(mesh, wholeNanos);

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Trials {
     /** Rules of the protocol with another text. */
-    static final String CHANGES = "workload.changes";
+    private static final String CHANGES = "workload.changes";
+
+    /** Those, and rules of money that are taken out. */
+    private static final List<String> WEAKENINGS = List.of(CHANGES, "workload.without", "workload.metered.without");
 
     private static final List<String> PROTOCOL = List.of(CHANGES, "workload.parameters");
     private static final int PROTOCOLS_MAX = 50;
@@ -49,11 +52,20 @@ public final class Trials {
      * they violate as well says nothing of the change.
      */
     boolean isOwedToChanges(ScenarioDraft draft, String property, long mostEvents) {
-        if (draft.length(CHANGES) == 0) {
+        if (!isChanged(draft)) {
             return false;
         }
-        Trial shipped = run(draft.without(CHANGES), mostEvents);
+        ScenarioDraft whole = draft;
+        for (String key : WEAKENINGS) {
+            whole = whole.has(key) ? whole.without(key) : whole;
+        }
+        Trial shipped = run(whole, mostEvents);
         return shipped != null && shipped.of(property) == null;
+    }
+
+    /** Whether a draft has other rules than the shipped ones. */
+    static boolean isChanged(ScenarioDraft draft) {
+        return WEAKENINGS.stream().anyMatch(key -> draft.length(key) > 0);
     }
 
     private @Nullable Scenario load(ScenarioDraft draft) {

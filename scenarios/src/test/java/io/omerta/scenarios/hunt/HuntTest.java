@@ -113,6 +113,21 @@ class HuntTest {
     }
 
     @Test
+    void eachOfTenMissingRulesOfTheBooksIsFoundAndNothingWithAllOfThem() {
+        Path hunts = Path.of("hunts").toAbsolutePath();
+        var variants = ScenarioLoader.load(hunts.resolve("weakened-books.yaml"), List.of())
+                .variants();
+        assertEquals(11, variants.size());
+        for (var variant : variants) {
+            boolean isWhole = variant.name().equals("all-rules");
+            Hunt.Result result = Hunt.run(
+                    variant.scenario(), hunts, Set.of(), trials(isWhole ? 50 : 1_500), (draft, trial, covered) -> {});
+            assertEquals(isWhole, result.failing() == null, variant.name());
+            assertEquals(Set.of(), result.anyway(), variant.name());
+        }
+    }
+
+    @Test
     void whatTheShippedRulesViolateAsWellIsNotOwedToAChange() {
         Hunt.Result result = hunt(scenario(ANY_QUORUM, CUT_OFF), 2);
 
