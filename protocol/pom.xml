@@ -59,7 +59,7 @@
               <mutationThreshold>95</mutationThreshold>
               <timeoutConstant>2000</timeoutConstant>
               <timeoutFactor>3</timeoutFactor>
-              <jvmArgs>-XX:+UseSerialGC,-Xmx400m</jvmArgs>
+              <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx400m</jvmArgs>
             </configuration>
           </plugin>
         </plugins>

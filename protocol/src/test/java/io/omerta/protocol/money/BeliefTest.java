@@ -167,4 +167,12 @@ class BeliefTest {
         belief.riskWith(lock(2), 0, WITNESSES, 20);
         assertEquals(List.of(lock(1)), belief.risked());
     }
+
+    @Test
+    void whatIsPaidAheadAgainReplacesWhatWasAtRisk() {
+        Belief paying = new Belief(new BooksFixture().terms, 0);
+        paying.pay(BooksFixture.id(1), 30, BooksFixture.PROVIDER, 0);
+        paying.pay(BooksFixture.id(1), 20, BooksFixture.PROVIDER, 0);
+        assertEquals(80, paying.leftToPayMicros(100, 0));
+    }
 }

@@ -172,6 +172,7 @@ class ExplorationReport {
             lines.add("    " + each.getValue().command());
             lines.add("| " + each.getKey() + " | " + report.verdict() + " | " + report.states() + " | " + report.depth()
                     + " | " + report.states() / seconds + " |");
+            lines.add("    never reached: " + report.unreached());
             Files.createDirectories(FILE.getParent());
             Files.write(FILE, lines, StandardCharsets.UTF_8);
             assertNotEquals(

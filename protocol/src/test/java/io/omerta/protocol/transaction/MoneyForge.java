@@ -10,6 +10,7 @@ import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Signature;
@@ -127,6 +128,19 @@ final class MoneyForge {
                 ByteString.of(new byte[] {1}),
                 new Text("10.0.0.1:51820"),
                 metered);
+    }
+
+    /** The same statement with a signature that is none of it. */
+    Struct spoiled(Value statement) {
+        return Forge.changed((Struct) statement, "signature", Signature.of(new byte[Signature.BYTES]));
+    }
+
+    Hash session(int beginner, ByteString salt) {
+        return SessionId.of(harness.peer(beginner), salt, harness.hasher);
+    }
+
+    MoneyMachine machine(int peer, String transaction, Hash session, String role) {
+        return new MoneyMachine(harness, this, peer, transaction, session, role);
     }
 
     private NodeIdentity identity(int peer) {

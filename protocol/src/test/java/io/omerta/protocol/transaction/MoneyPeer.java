@@ -58,6 +58,9 @@ final class MoneyPeer {
     /** What it answers otherwise than its books do. */
     UnaryOperator<NativeLibrary> lies = library -> library;
 
+    /** Messages by which one of its machines has moved. */
+    int taken;
+
     SessionHost host;
     MoneyNode money;
     private NativeLibrary natives;
@@ -338,6 +341,10 @@ final class MoneyPeer {
                         outcome);
             }
             changed.add(session);
+            if (input instanceof MachineInput.Received
+                    && outcome.effects().stream().anyMatch(MachineEffect.Moved.class::isInstance)) {
+                taken++;
+            }
             harness.stepped(MoneyPeer.this, session, outcome);
             for (MachineEffect effect : outcome.effects()) {
                 if (effect instanceof MachineEffect.Faulted faulted) {

@@ -89,20 +89,26 @@ public final class MutantTrial {
                         HealthAuditTest.class,
                         HealthHistoryTest.class,
                         HealthLotteryTest.class));
-        MONEY.forEach(transaction -> TESTS.put(transaction, List.of(MoneyRulesTest.class)));
+        MONEY.forEach(
+                transaction -> TESTS.put(transaction, List.of(MoneyQuestionGuardsTest.class, MoneyRulesTest.class)));
         TESTS.put(
                 ShippedTransactions.MONEY_LOCK,
-                List.of(MoneyRulesTest.class, HostileMoneyTest.class, MoneyTheftTest.class));
+                List.of(MoneyLockGuardsTest.class, MoneyRulesTest.class, HostileMoneyTest.class, MoneyTheftTest.class));
         TESTS.put(
                 ShippedTransactions.METERING,
                 List.of(
+                        MoneyMeteringGuardsTest.class,
                         MoneyRulesTest.class,
                         HostileMoneyTest.class,
                         MoneyAcrossSessionsTest.class,
                         MoneyNapsTest.class,
                         MoneyTheftTest.class));
-        TESTS.put(ShippedTransactions.CLOSING, List.of(MoneyRulesTest.class, MoneyTheftTest.class));
-        TESTS.put(ShippedTransactions.WORDS, List.of(MoneyRulesTest.class, MoneyNapsTest.class));
+        TESTS.put(
+                ShippedTransactions.CLOSING,
+                List.of(MoneyClosingGuardsTest.class, MoneyRulesTest.class, MoneyTheftTest.class));
+        TESTS.put(
+                ShippedTransactions.WORDS,
+                List.of(MoneyQuestionGuardsTest.class, MoneyRulesTest.class, MoneyNapsTest.class));
     }
 
     private MutantTrial() {}
@@ -126,9 +132,7 @@ public final class MutantTrial {
     public static List<String> tests(String path) {
         Set<String> tests = new LinkedHashSet<>();
         for (ShippedTransactions concerned : concernedBy(path)) {
-            if (MONEY.contains(concerned)) {
-                MoneyScripts.all().keySet().forEach(name -> tests.add(MONEY_SCRIPT + "." + name));
-            }
+
             if (SESSIONS.contains(concerned)) {
                 tests.add(TranscriptsTest.class.getSimpleName() + ".countsAreThoseOfTheDesign");
                 TranscriptsTest.names().forEach(name -> tests.add(TRANSCRIPT + "." + name));
@@ -140,6 +144,9 @@ public final class MutantTrial {
             ScriptedSessions.of(concerned).keySet().forEach(name -> tests.add(SCRIPT + "." + concerned + "." + name));
             TESTS.getOrDefault(concerned, List.of()).forEach(test -> methods(test)
                     .forEach(method -> tests.add(test.getSimpleName() + "." + method.getName())));
+            if (MONEY.contains(concerned)) {
+                MoneyScripts.all().keySet().forEach(name -> tests.add(MONEY_SCRIPT + "." + name));
+            }
             List<Hole> holes = holes(concerned);
             for (int i = 0; i < holes.size(); i++) {
                 tests.add(EXPLORER + "." + concerned + "." + i);
