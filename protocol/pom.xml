@@ -41,7 +41,8 @@
       <!-- Mutants of the books, see docs/mutants.md: ./mvnw -pl protocol -Pmutants test-compile pitest:mutationCoverage -->
       <id>mutants</id>
       <properties>
-        <mutants.classes>~io\.omerta\.protocol\.money\.[A-Z].*</mutants.classes>
+        <!-- MoneyLock is tried apart, with a process for each mutant. -->
+        <mutants.classes>~io\.omerta\.protocol\.money\.(?!MoneyLock$)[A-Z].*</mutants.classes>
       </properties>
       <build>
         <plugins>

@@ -15,10 +15,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /** An exploration of a small session, and the options of {@code omerta check} that ask for it. */
 final class Exploration {
+    private static final int WALK_MOVES = 120;
+
     private final String file;
     private final Supplier<ProtocolModel> model;
     private final List<String> changes;
@@ -103,6 +106,19 @@ final class Exploration {
     }
 
     Report explore(Bounds bounds) {
+        return explorer().explore(faults(), bounds, true, Progress.NONE);
+    }
+
+    /** Random runs, the same every time: they come to the end of sessions, which a search among liars does not. */
+    Report walk(int runs) {
+        return explorer().walk(faults(), runs, WALK_MOVES, new SplittableRandom(1)::nextInt, Progress.NONE);
+    }
+
+    private Faults faults() {
+        return new Faults(drops, duplicates, 0, lies);
+    }
+
+    private Explorer explorer() {
         ProtocolModel meaning = model.get();
         TransactionSpec spec = TransactionSpec.compile(meaning, ParameterText.read(meaning, parameters));
         Map<String, List<String>> texts = new LinkedHashMap<>();
@@ -113,7 +129,7 @@ final class Exploration {
                 .withCalls(calls)
                 .withAnswers(texts)
                 .withTimers(timers);
-        return new Explorer(setup).explore(new Faults(drops, duplicates, 0, lies), bounds, true, Progress.NONE);
+        return new Explorer(setup);
     }
 
     /** What to change in a copy of the file before, one line each. */

@@ -46,7 +46,7 @@ final class MoneyExplorations {
     static Exploration lock(Variant variant) {
         return of(ShippedTransactions.MONEY_LOCK, variant, "Witness")
                 .set("WITNESSES_SIGN", MEMBERS - 1)
-                .call("Consumer.lock(known, Provider, 100, 1, 100000000, [])")
+                .call("Consumer.lock(known, Provider, 100, 1, 1600000, [])")
                 .answer(
                         "next_lock",
                         "{before known, signers " + members("Witness")
@@ -64,13 +64,18 @@ final class MoneyExplorations {
 
     private static Exploration metering() {
         String lock = lock(members("Meter"));
-        return of(ShippedTransactions.METERING, Variant.of(ShippedTransactions.METERING), "Meter")
+        // Calls and answers can name no hash of a lock and no signature: the lock has its session's name, and the
+        // provider signs for the machine.
+        Variant named = Variant.of(ShippedTransactions.METERING)
+                .with("HASH(message.lock.lock)", "SESSION()")
+                .with("lock_hash = HASH(lock)", "lock_hash = SESSION()")
+                .with("answer vm_answer(SESSION(), message.nonce)", "answer SIGN(\"vm\", SESSION(), message.nonce)");
+        return of(ShippedTransactions.METERING, named, "Meter")
                 .ticks()
                 .call("Consumer.begin(known, Provider, " + SIGNED.formatted(lock) + ", known, 30000, AT_ONCE)")
                 .call("Provider.begin(known, " + lock + ", known, 30000)")
                 .call("Provider.ready(Provider, known, \"machine\")")
                 .call("Consumer.leave(90, 1200000)")
-                .call("Consumer.stop(DONE)")
                 .answer("is_connected", "true")
                 .answer("vm_answer", "known")
                 .answer("keep_receipt", "true")
@@ -102,18 +107,20 @@ final class MoneyExplorations {
         return of(ShippedTransactions.WORDS, Variant.of(ShippedTransactions.WORDS), "Witness")
                 .call("Requester.query(known, " + members("Witness") + ", [known], [])")
                 .answer("own_words", "[]|[{lock known, paid 0, cap 100, counts true}]")
+                .call("Requester.fetch(known, Subject, Subject, known)")
+                .answer("line_after", "[]")
                 .answer("own_balances", "[]")
                 .answer("hear_word", "true");
     }
 
     private static Exploration evidence() {
         return of(ShippedTransactions.EVIDENCE, Variant.of(ShippedTransactions.EVIDENCE), "Witness")
-                .call("Auditor.audit(known, Subject, " + members("Witness") + ", [])")
+                .call("Auditor.audit(known, Subject, " + members("Witness") + ", [Counterparty])")
                 .answer("held_locks", "[]")
                 .answer("held_closings", "[]")
                 .answer("held_totals", "[]")
                 .answer("hear_held", "true")
-                .answer("contradictions", "[]");
+                .answer("contradictions", "[]|[{culprits [Subject], locks [], closings [], totals []}]");
     }
 
     private static Exploration health() {
@@ -129,7 +136,7 @@ final class MoneyExplorations {
     static Map<String, Exploration> all() {
         Map<String, Exploration> all = new LinkedHashMap<>();
         put(all, "00@2", "Witness", () -> lock(Variant.of(ShippedTransactions.MONEY_LOCK)));
-        put(all, "01@2", "Meter", MoneyExplorations::metering);
+        put(all, "01@2", "Meter", () -> metering().call("Consumer.stop(DONE)"));
         put(all, "02@2", "Witness", MoneyExplorations::closing);
         put(all, "03@2", "Witness", MoneyExplorations::words);
         put(all, "04@2", "Witness", MoneyExplorations::evidence);
@@ -144,6 +151,33 @@ final class MoneyExplorations {
                 metering().byzantine("Provider", 1, 2).byzantine("Meter", MEMBERS, 2));
         all.put("02@2, a provider that closes twice", closing().byzantine("Provider", 1, 2));
         return all;
+    }
+
+    /** Each role of each transaction as the one that lies, twice, while a message may be lost. */
+    static Map<String, Exploration> withEachLiar(ShippedTransactions transaction) {
+        Map<String, Exploration> all = new LinkedHashMap<>();
+        Variant.of(transaction)
+                .model()
+                .actors()
+                .forEach(actor -> all.put(
+                        transaction.id() + ", lying " + actor.name(),
+                        session(transaction).byzantine(actor.name(), 1, 2).drops(1)));
+        return all;
+    }
+
+    private static Exploration session(ShippedTransactions transaction) {
+        return switch (transaction) {
+            case MONEY_LOCK -> lock(Variant.of(transaction))
+                    .call("Consumer.pay(known, Provider, 100)")
+                    .answer("begins", "AT_ONCE|SOON|LATER|NEVER")
+                    .ticks();
+            case METERING -> metering();
+            case CLOSING -> closing();
+            case WORDS -> words();
+            case EVIDENCE -> evidence();
+            case WITNESS_HEALTH -> health();
+            default -> throw new IllegalArgumentException(transaction + " is not of version 2");
+        };
     }
 
     private static void put(
