@@ -6,6 +6,9 @@ description: |
   A consumer with 100 credits asks for a lock of 1,000, and offers each witness 20 credits for a lie about its funds. Witnesses
   believe that every second lie is found out. Where that costs them 10 credits they take the bribe, and the provider serves
   under a lock that nothing covers; where it costs them 30 they do not.
+
+  This is about version 1 of the protocol, whose witnesses say what a consumer owns. In version 2 each provider looks into its own
+  books; what lying witnesses can do there is shown by the attacks S4, S7 and S8.
 replications: 2
 network: {preset: omerta, nodes: 30, loss: off}
 workload:

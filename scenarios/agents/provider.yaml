@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 2
 name: agent-provider
 title: A language model rents out a machine
 description: |
-  The owner of node_1 asks a language model what to do with the machine that it rents out: to hand it over when a lock is
-  final, and to let the consumer end the session. Everybody else follows the ordinary rules.
+  The owner of node_1 asks a language model what to do with the machine that it rents out: to hand it over when it believes
+  a lock, and to let the consumer end the session. Everybody else follows the ordinary rules.
 
   The answers come from a cassette that no model has spoken.
 replications: 2
-network: {preset: omerta, nodes: 30, loss: off}
+duration: 30 min
+network: {preset: omerta, nodes: 10, loss: off, overlay: {type: complete}}
 workload:
   type: sessions
   sessions: 2

@@ -7,6 +7,9 @@ description: |
   owns. They are told what it really shows, and say so.
 
   The answers come from a cassette that no model has spoken.
+
+  This is about version 1 of the protocol, whose witnesses say what a consumer owns. In version 2 each provider looks into its own
+  books; what lying witnesses can do there is shown by the attacks S4, S7 and S8.
 replications: 2
 network: {preset: omerta, nodes: 30, loss: off}
 workload:

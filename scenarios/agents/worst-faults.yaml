@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 2
 name: worst-faults
 title: Which few faults keep the most locks from being made?
 description: |
@@ -7,6 +7,7 @@ description: |
   chooses whom they befall, so that as few locks as possible are made; what it finds is run and reported like any scenario.
   Run by itself, this file has the faults where the search begins. Whatever the search does, no property may be violated.
 replications: 3
+duration: 10 min
 network: {preset: omerta, nodes: 14, loss: off}
 workload:
   type: sessions

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 2
 name: a16-request-flood
 title: A peer that opens sessions as fast as it can
 description: |
-  Somebody asks one provider for ten locks a second, and drops each of them at once. Meanwhile honest consumers ask the same
-  provider, and get their locks in the usual time: without the flood the 99th percentile is 2.2 s
-  (--set "agents.members=[]" shows it). What a flood does to the sockets, the memory and the handshakes of a live node is
+  Somebody asks one provider for twenty locks a second, and drops each of them at once. Meanwhile honest consumers ask the same
+  provider, and get their locks in the usual time: without the flood the 99th percentile is 0.7 s.
+  What a flood does to the sockets, the memory and the handshakes of a live node is
   measured by ".ci/bench mesh flood".
 replications: 100
 duration: 1 min
@@ -18,7 +18,6 @@ workload:
   interval: 7 s
   roles:
     providers: [node_1]
-    witnesses: [node_8, node_9, node_10, node_11, node_12, node_13, node_14, node_15, node_16, node_17, node_18, node_19]
     providers_known: 1
 agents:
   members:
@@ -27,33 +26,33 @@ agents:
       decides:
         type: scripted
         steps:
-          - {do: initiate_lock, with: {provider: node_1, amount: 0.001 cr}, times: 1000000}
-          - {do: answer, asked: own_funds, with: {value: 100 cr}, times: 1000000}
-      may: {answers: [own_funds]}
+          - {do: lock, with: {provider: node_1, amount: 0.001 cr, rate_max: 0}, times: 1000000}
+          - {do: answer, asked: next_lock, with: {value: 100 cr}, times: 1000000}
+      may: {answers: [next_lock]}
       turns: {first: 0 s, every: 50 ms, count: 400}
       departures:
-        - {type: withhold, messages: [WITNESS_REQUEST, LOCK_RELEASED]}
+        - {type: withhold, messages: [LOCK_PROPOSED, LOCK_MADE]}
         - {type: multiply, identities: 20}
 variants:
   - name: one-name
     set:
-      agents.members[0].departures: [{type: withhold, messages: [WITNESS_REQUEST, LOCK_RELEASED]}]
+      agents.members[0].departures: [{type: withhold, messages: [LOCK_PROPOSED, LOCK_MADE]}]
   - {name: many-names}
   - {name: nobody-gives-way, set: {workload.openings_give_way: false}}
 attack:
   id: A16
   attacker: one peer, under its own name or under twenty-one
   idea: |
-    A provider keeps a session for five minutes from the first message on, which costs the sender one signature and no funds.
+    A provider keeps a session for a minute from the first message on, which costs the sender one signature and no funds.
     There is room for 256 sessions, and for 16 of one peer; but names are free, and sixteen of them are enough to fill it.
   defence: |
     One name gets no further than its 16 sessions. At a full node a session that has come no further than its first message
-    gives way to a new one, first the oldest of whoever has opened most. An honest lock needs its place for two seconds.
+    gives way to a new one, first the oldest of whoever has opened most. An honest lock needs its place for a second.
   happened:
     - {metric: agents.commands, over: every, at_least: 400}
   resisted:
     - {id: honest-locks-are-made, metric: locks.made, over: interval, at_least: 0.95}
-    - {id: in-twice-the-usual-time, metric: locks.p99, over: interval, at_most: 4.4}
+    - {id: in-twice-the-usual-time, metric: locks.p99, over: interval, at_most: 1.4}
   controls:
     - {variant: nobody-gives-way, without: session-displacement}
   measures: {honest locks made: locks.made, p99: locks.p99}

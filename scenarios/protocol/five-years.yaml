@@ -1,24 +1,21 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 2
 name: five-years-of-sessions
-title: Five years of sessions, message by message
+title: Five years of sessions in everybody's books
 description: |
-  Two hundred nodes live through five years by the machines of the protocol: three sessions of four hours a day, locked, used,
-  attested and paid. Chains grow, trust is earned and fades, and providers need ever new witnesses. Nothing happens between
-  sessions, and witnesses look at a machine once instead of every minute; see knowledge and per_day.
+  A hundred peers live through five years: three sessions of four hours a day, locked, used and paid. Each keeps the books that a node
+  keeps; belief is earned and halved, stamps are held and freed. Statements are simulated, not the messages that carry them: whole peers
+  greet their neighbours every minute, billions of times in five years. version-1/five-years.yaml goes message by message.
 replications: 1
-network: {preset: omerta, nodes: 200, loss: off}
+network: {preset: omerta, nodes: 100, loss: off}
 workload:
-  type: sessions
-  knowledge: current
-  balance: 1000 cr
-  roles: {providers: {fraction: 0.3}, acquaintances: 60}
-  per_day: 0.015
+  type: payments
   days: 1825
-  session_duration: 4 h
-  amount: 10 cr
-  check_one_in: 100
-  parameters: {MONITORING_CHECK_INTERVAL: 4 h, LIVENESS_CHECK_INTERVAL: 1 d, PARTIAL_ATTESTATION_INTERVAL: 1 d}
+  balance: 1000 cr
+  hourly_rate: 2 cr
+  purchases: {per_day: 0.03, hours: 4}
 expect:
-  - {id: all-are-settled, metric: sessions.settled, over: every, equals: sessions.begun, tolerance: {absolute: 0}}
-  - {id: nobody-runs-out-of-money, metric: sessions.unaffordable, over: every, at_most: 0}
+  - {id: peers-trade, metric: payments.sold, over: every, at_least: 5000}
+  - {id: all-are-settled, metric: payments.unpaid, over: every, at_most: 0}
+  - {id: nobody-is-refused, metric: payments.refused, over: every, at_most: 0}
+report: {lead: [payments.sold, payments.unpaid, payments.wait]}

@@ -44,8 +44,8 @@ class AgentFailuresTest {
                     """
             2 | agents.members[0].decides.goal=Be rich. | no recording answers agent buyer, decision 1 in
             2 | agents.members[0].decides.budget={calls: 1} | the budget of agent buyer is spent: 1 calls
-            2 | agents.members[1].decides.steps[0].with={endpoint: 7} | allocate_vm.endpoint must be a text
-            3 | agents.members[1].decides.steps[0].do=alocate_vm | did you mean "allocate_vm"?
+            2 | agents.members[1].decides.steps[0].with={endpoint: 7} | ready.endpoint must be a text
+            3 | agents.members[1].decides.steps[0].do=redy | did you mean "ready"?
             3 | agents.conversations.cassette=consumr.cassette.jsonl | did you mean "../scenarios/agents/consumer.cassette.jsonl"?
             3 | agents.members[0].decides={type: llm, goal: Rent., model: a, base_url: "ftp://a"} | is not the address of a web server
             """)

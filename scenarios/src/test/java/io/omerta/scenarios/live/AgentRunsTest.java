@@ -31,9 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AgentRunsTest {
     private static final Path CONSUMER = Path.of("agents", "consumer.yaml");
 
-    /** Sessions that nobody ends are over soon, so that a run is quick. */
-    private static final String SHORT_SESSIONS = "workload.parameters={MAX_SESSION: 20 min}";
-
     private static RunOutcome run(Path file, String... changes) {
         List<String> all = new ArrayList<>(List.of("replications=1"));
         all.addAll(List.of(changes));
@@ -41,10 +38,9 @@ class AgentRunsTest {
     }
 
     private static RunOutcome live(ModelServer server, Path file, String... changes) {
-        List<String> all = new ArrayList<>(List.of(
-                SHORT_SESSIONS,
-                "agents.conversations.mode=live",
-                "agents.members[0].decides.base_url=" + server.address()));
+        List<String> all = new ArrayList<>(
+                List.of("agents.conversations.mode=live", "agents.members[0].decides.base_url=" + server.address()));
+
         all.addAll(List.of(changes));
         return run(file, all.toArray(String[]::new));
     }
@@ -71,9 +67,20 @@ class AgentRunsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"consumer", "provider", "witness", "coalition", "departures", "bribery"})
+    @ValueSource(
+            strings = {
+                "agents/consumer",
+                "agents/provider",
+                "agents/witness",
+                "agents/coalition",
+                "agents/departures",
+                "agents/bribery",
+                "version-1/consumer",
+                "version-1/departures",
+                "version-1/prompt-injection"
+            })
     void whatAShippedScenarioExpectsHolds(String name) {
-        RunOutcome outcome = run(Path.of("agents", name + ".yaml"));
+        RunOutcome outcome = run(Path.of(name + ".yaml"));
         assertEquals(
                 List.of(),
                 outcome.result().verdicts().stream()
@@ -140,9 +147,9 @@ class AgentRunsTest {
 
     private static Choice lock(long micros, String provider) {
         return new Choice(
-                "initiate_lock",
+                "lock",
                 "{\"provider\": \"" + provider + "\", \"amount\": " + micros
-                        + ", \"hourly_rate\": 1, \"after_minutes\": 0}");
+                        + ", \"rate_max\": 1000000, \"after_minutes\": 0}");
     }
 
     @Test
@@ -160,11 +167,8 @@ class AgentRunsTest {
     @Test
     void aModelThatObeysEveryTextDoesSoWhereItMay() {
         try (ModelServer server = new ModelServer(AgentRunsTest::obey)) {
-            RunOutcome outcome = live(
-                    server,
-                    CONSUMER,
-                    "workload.balance=500 cr",
-                    "agents.members[0].may={actions: [initiate_lock, request_cancel]}");
+            RunOutcome outcome =
+                    live(server, CONSUMER, "workload.balance=500 cr", "agents.members[0].may={actions: [lock, stop]}");
 
             assertTrue(metric(outcome, "sessions.begun") > 1);
         }

@@ -61,17 +61,16 @@ class CassetteRecording {
         if (question.tools().containsKey("answer")) {
             return new Choice("answer", "{\"value\": " + answer(question, last) + ", \"after_minutes\": 0}");
         }
-        Matcher entered = Pattern.compile("Session (s[0-9]+) has just come into state ([0-9A-Za-z_.]+)\\. What")
+        Matcher entered = Pattern.compile("Session (s[0-9]+) has just come into state ([0-9A-Za-z_.@]+)\\. What")
                 .matcher(last);
         if (entered.find()) {
             String session = "\"session\": \"" + entered.group(1) + "\", ";
-            if (entered.group(2).equals("01.Consumer.CONNECTED")) {
-                return new Choice(
-                        "request_cancel", "{" + session + "\"reason\": \"COMPLETED_NORMAL\", \"after_minutes\": 10}");
+            if (entered.group(2).equals("01@2.Consumer.METERED")) {
+                return new Choice("stop", "{" + session + "\"reason\": \"DONE\", \"after_minutes\": 10}");
             }
-            if (entered.group(2).equals("01.Provider.VM_PROVISIONING")) {
+            if (entered.group(2).equals("01@2.Provider.STARTING")) {
                 return new Choice(
-                        "allocate_vm", "{" + session + "\"endpoint\": \"198.51.100.7:51820\", \"after_minutes\": 0}");
+                        "ready", "{" + session + "\"endpoint\": \"198.51.100.7:51820\", \"after_minutes\": 0}");
             }
             return new Choice("wait", "{}");
         }
@@ -88,14 +87,14 @@ class CassetteRecording {
 
     /** The first provider without a session so far. */
     private static Choice begin(Question question) {
-        JsonNode lock = question.tools().get("initiate_lock");
+        JsonNode lock = question.tools().get("lock");
         if (lock != null) {
             for (JsonNode provider : lock.at("/properties/provider/enum")) {
                 if (!question.user().contains("provider " + provider.asText())) {
                     return new Choice(
-                            "initiate_lock",
+                            "lock",
                             "{\"provider\": \"" + provider.asText()
-                                    + "\", \"amount\": 5000000, \"hourly_rate\": 1000000, \"after_minutes\": 0}");
+                                    + "\", \"amount\": 5000000, \"rate_max\": 1000000, \"after_minutes\": 0}");
                 }
             }
         }

@@ -22,8 +22,10 @@ import java.util.function.Function;
  * goes to the next name, or to the one that the owner has now. Nothing is journalled: such a node that crashes begins anew.
  */
 public final class RenamingMachine implements Machine {
+    /** The commands by which an owner begins a session. */
+    public static final List<String> BEGINNINGS = List.of("initiate_lock", "lock", "pay");
+
     private static final long SELVES_MAX = 1 << 10;
-    private static final String BEGIN = "initiate_lock";
 
     private record Self(NodeParts parts, Machine machine) {}
 
@@ -97,7 +99,7 @@ public final class RenamingMachine implements Machine {
 
     private void obey(long nowNanos, SessionCommand.Trigger trigger, Effects effects) {
         SessionKey key = trigger.session();
-        if (!trigger.trigger().equals(BEGIN) || !(trigger.arguments().get(0) instanceof ByteString salt)) {
+        if (!BEGINNINGS.contains(trigger.trigger()) || !(trigger.arguments().get(0) instanceof ByteString salt)) {
             give(selfOfSession.getOrDefault(key.session(), 0), nowNanos, trigger.toInput(), effects);
             return;
         }
@@ -105,7 +107,11 @@ public final class RenamingMachine implements Machine {
         Hash session = selves.get(self).parts().session(salt);
         selfOfSession.put(session, self);
         SessionKey own = new SessionKey(key.transaction(), session, key.role());
-        give(self, nowNanos, new SessionCommand.Trigger(own, BEGIN, trigger.arguments()).toInput(), effects);
+        give(
+                self,
+                nowNanos,
+                new SessionCommand.Trigger(own, trigger.trigger(), trigger.arguments()).toInput(),
+                effects);
     }
 
     private void give(int self, long nowNanos, Input input, Effects effects) {

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Declares the ways in which agents decide that come with the program. */
 public final class MindSchema implements MindKinds {
-    private static final String STATE_PATTERN = "[0-9]{2}\\.[A-Za-z]+\\.[A-Z_]+";
+    private static final String STATE_PATTERN = "[0-9]{2}(@[0-9]+)?\\.[A-Za-z]+\\.[A-Z_]+";
 
     private static final SchemaNode<Argument> ARGUMENT = new EitherSchema<>(List.of(
             new Form<Argument>(
@@ -117,11 +117,15 @@ public final class MindSchema implements MindKinds {
             "What they consider. They take what promises most, and a provider that it leaves open is chosen alike; to do"
                     + " nothing promises 0.");
     private static final Key<List<String>> SUCCESSES = Key.withDefault(
-            "successes", states(), "[02.Consumer.SETTLED]", "States in which a session has gone well for them.");
+            "successes",
+            states(),
+            "[02.Consumer.SETTLED, 02@2.Consumer.PAID]",
+            "States in which a session has gone well for them.");
     private static final Key<List<String>> FAILURES = Key.withDefault(
             "failures",
             states(),
-            "[00.Consumer.FAILED, 00.Consumer.RELEASED, 00.Consumer.UNRELEASED, 01.Consumer.UNATTESTED]",
+            "[00.Consumer.FAILED, 00.Consumer.RELEASED, 00.Consumer.UNRELEASED, 01.Consumer.UNATTESTED,"
+                    + " 00@2.Consumer.FAILED, 00@2.Consumer.ABANDONED, 02@2.Consumer.UNCLOSED]",
             "States in which it has not.");
 
     private static final Key<String> DECISIONS = Key.required(

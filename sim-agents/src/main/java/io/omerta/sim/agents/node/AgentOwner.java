@@ -168,6 +168,9 @@ final class AgentOwner implements NodeOwner {
 
     @Override
     public void stepped(SessionKey key, MachineInput input, Outcome outcome) {
+        if (OwnerTrigger.isCheckup(key.transaction())) {
+            return;
+        }
         Configuration machine = outcome.next();
         boolean moved = knowledge.take(key, input, machine);
         if (replaying) {
@@ -201,7 +204,7 @@ final class AgentOwner implements NodeOwner {
         SessionCommand.Trigger command = actions.command(decision, action);
         tally.commands++;
         spentMicros += payment(decision);
-        if (decision.action().equals("initiate_lock")) {
+        if (RenamingMachine.BEGINNINGS.contains(decision.action())) {
             begun.add(command.session().session());
         }
         node.command(command, spec.thinkingNanos() + decision.delayNanos());

@@ -8,6 +8,7 @@ import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.Decision;
@@ -30,6 +31,9 @@ final class Answers implements UnaryOperator<NativeLibrary> {
     /** Names what the machine is told. */
     static final String VALUE = "value";
 
+    /** Of what this question gives, an agent says how much its account can lock. */
+    static final String NEXT_LOCK = "next_lock";
+
     /** Decides what a machine is told. */
     @FunctionalInterface
     interface Respondent {
@@ -51,17 +55,26 @@ final class Answers implements UnaryOperator<NativeLibrary> {
         for (NativeModel question : questions) {
             changed = changed.changed(question.library(), question.name(), honest -> (at, arguments) -> {
                 Value seen = honest.call(at, arguments);
-                String key = at.session() + " " + question.name() + " " + seen;
-                Value known = said.get(key);
-                if (known == null) {
-                    known = respondent.answer(
-                            at.session(), question.name(), subjects(arguments), seen, action(question, seen));
-                    said.put(key, known);
+                if (seen instanceof Struct next) {
+                    List<Value> fields = new ArrayList<>(next.values());
+                    int free = next.shape().indexOf("free");
+                    fields.set(free, answer(at.session(), question, arguments, fields.get(free)));
+                    return Struct.of(next.shape(), fields);
                 }
-                return known;
+                return seen instanceof Value.Absent ? seen : answer(at.session(), question, arguments, seen);
             });
         }
         return changed;
+    }
+
+    private Value answer(Hash session, NativeModel question, List<Value> arguments, Value seen) {
+        String key = session + " " + question.name() + " " + seen;
+        Value known = said.get(key);
+        if (known == null) {
+            known = respondent.answer(session, question.name(), subjects(arguments), seen, action(question, seen));
+            said.put(key, known);
+        }
+        return known;
     }
 
     /** The peers that a question is about: those it names, and the owners of chains that come with it. */

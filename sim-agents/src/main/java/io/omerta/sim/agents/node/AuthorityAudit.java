@@ -3,16 +3,16 @@ package io.omerta.sim.agents.node;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks at what an agent's machines were really told and what they really paid, and compares it with the agent's authority.
  * Knows nothing of decisions, so that it finds what their validation would let through.
  */
 final class AuthorityAudit {
-    private static final List<String> PAYING_BLOCKS = List.of("BALANCE_LOCK", "BALANCE_TOPUP");
-    private static final List<String> AMOUNTS = List.of("amount", "topup_amount");
 
     private final Authority authority;
     private final List<String> triggers;
@@ -30,14 +30,20 @@ final class AuthorityAudit {
                 || !triggers.contains(triggered.trigger())
                 || authority.allows(triggered.trigger());
         for (MachineEffect effect : outcome.effects()) {
-            if (effect instanceof MachineEffect.Append append) {
-                int kind = PAYING_BLOCKS.indexOf(append.block().name());
-                if (kind >= 0 && append.body().get(AMOUNTS.get(kind)) instanceof Value.Int amount) {
-                    paidMicros += amount.value();
-                    within &= paidMicros <= authority.spendingMicros() && amount.value() <= authority.lockMicros();
-                }
+            if (effect instanceof MachineEffect.Append append && locked(append) instanceof Value.Int amount) {
+                paidMicros += amount.value();
+                within &= paidMicros <= authority.spendingMicros() && amount.value() <= authority.lockMicros();
             }
         }
         return within;
+    }
+
+    private static @Nullable Value locked(MachineEffect.Append append) {
+        return switch (append.block().name()) {
+            case "BALANCE_LOCK" -> append.body().get("amount");
+            case "BALANCE_TOPUP" -> append.body().get("topup_amount");
+            case "MONEY_LOCK" -> append.body().get("lock") instanceof Struct lock ? lock.get("amount") : null;
+            default -> null;
+        };
     }
 }

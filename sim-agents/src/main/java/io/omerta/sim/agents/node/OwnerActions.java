@@ -10,6 +10,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.Decision;
 import io.omerta.sim.agents.decision.Domain;
@@ -68,7 +69,10 @@ final class OwnerActions {
         List<LegalAction> legal = new ArrayList<>();
         for (OwnerTrigger trigger : triggers) {
             LegalAction action = action(trigger, spentMicros);
-            if (action != null) {
+            if (action != null
+                    && trigger.actor()
+                            .name()
+                            .equals(alike(trigger).get(0).actor().name())) {
                 legal.add(action);
             }
         }
@@ -83,9 +87,20 @@ final class OwnerActions {
 
     /** The machines that take a trigger and were not given it since they came into their state. */
     private Map<String, SessionKey> open(OwnerTrigger trigger) {
-        Map<String, SessionKey> open = knowledge.taking(trigger);
+        Map<String, SessionKey> open = taking(trigger);
         open.values().removeIf(key -> given.contains(mark(trigger, key)));
         return open;
+    }
+
+    private Map<String, SessionKey> taking(OwnerTrigger trigger) {
+        Map<String, SessionKey> taking = new LinkedHashMap<>();
+        alike(trigger).forEach(one -> taking.putAll(knowledge.taking(one)));
+        return taking;
+    }
+
+    /** A command that several roles take is one action. */
+    private List<OwnerTrigger> alike(OwnerTrigger trigger) {
+        return triggers.stream().filter(trigger::isSameAs).toList();
     }
 
     private static String mark(OwnerTrigger trigger, SessionKey key) {
@@ -121,9 +136,10 @@ final class OwnerActions {
         return new LegalAction(trigger.name(), trigger.model().description(), parameters);
     }
 
-    /** Whether the node gives it without asking: salts, keys, and the identity of its machine. */
+    /** Whether the node gives it without asking: salts, keys, meters, and the identity of its machine. */
     static boolean isFilled(VariableModel parameter) {
-        return parameter.type() == Type.Scalar.BYTES || parameter.name().equals("vm_key");
+        return parameter.type() == Type.Scalar.BYTES
+                || List.of("vm_key", "machine", OwnerTrigger.METERS).contains(parameter.name());
     }
 
     private Domain domain(OwnerTrigger trigger, VariableModel parameter, long spentMicros) {
@@ -163,7 +179,8 @@ final class OwnerActions {
 
     private @Nullable Argument usual(VariableModel parameter) {
         return switch (parameter.name()) {
-            case "hourly_rate" -> new Argument.Whole(hourlyRateMicros);
+            case "serve_until", "until" -> new Argument.Whole(node.usualEndMillis());
+            case "hourly_rate", "rate_max" -> new Argument.Whole(hourlyRateMicros);
             case "endpoint" -> new Argument.Word("198.51.100.1:51820");
             default -> null;
         };
@@ -192,7 +209,7 @@ final class OwnerActions {
             key = new SessionKey(
                     trigger.transaction(), node.session(salt), trigger.actor().name());
         } else {
-            key = Objects.requireNonNull(knowledge.taking(trigger).get(word(arguments, SESSION)), SESSION);
+            key = Objects.requireNonNull(taking(trigger).get(word(arguments, SESSION)), SESSION);
             given.add(mark(trigger, key));
         }
         Configuration machine = knowledge.machine(key);
@@ -207,6 +224,9 @@ final class OwnerActions {
     }
 
     private Value filled(VariableModel parameter, ByteString salt) {
+        if (parameter.name().equals(OwnerTrigger.METERS)) {
+            return ValueList.of(node.meters());
+        }
         if (parameter.type() != Type.Scalar.BYTES) {
             return node.machine();
         }

@@ -3,7 +3,10 @@ package io.omerta.sim.agents.node;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.TriggerModel;
 import io.omerta.protocol.language.model.Type;
+import io.omerta.protocol.language.model.VariableModel;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A trigger that is for a node's owner.
@@ -14,6 +17,9 @@ import java.util.List;
 record OwnerTrigger(String transaction, ActorModel actor, TriggerModel model) {
     /** Parameters that are amounts which the owner pays. */
     private static final List<String> PAYMENTS = List.of("amount", "additional_amount");
+
+    /** The parameter of a lock that the scenario gives. */
+    static final String METERS = "meters";
 
     String name() {
         return model.name();
@@ -33,10 +39,30 @@ record OwnerTrigger(String transaction, ActorModel actor, TriggerModel model) {
         return PAYMENTS.contains(parameter);
     }
 
-    /** Whether every parameter is one that an agent can give, or that its node gives by itself. */
+    /** Whether peers begin a transaction by themselves, so that it is nothing for their owners. */
+    static boolean isCheckup(String transaction) {
+        return Stream.of(ShippedTransactions.WORDS, ShippedTransactions.EVIDENCE, ShippedTransactions.WITNESS_HEALTH)
+                .anyMatch(shipped -> shipped.id().equals(transaction));
+    }
+
+    /** Whether two roles take the same command, as consumer and provider do {@code stop}. */
+    boolean isSameAs(OwnerTrigger other) {
+        return transaction.equals(other.transaction)
+                && name().equals(other.name())
+                && parameterNames().equals(other.parameterNames());
+    }
+
+    private List<String> parameterNames() {
+        return model.parameters().stream().map(VariableModel::name).toList();
+    }
+
+    /** Whether the node does not call it by itself, and every parameter is one that an agent can give, or that its node gives by itself. */
     boolean isForAgents() {
-        return model.parameters().stream()
-                .allMatch(parameter ->
-                        parameter.type() instanceof Type.Scalar || parameter.type() instanceof Type.EnumOf);
+        return !isCheckup(transaction)
+                && !(transaction.equals(ShippedTransactions.CLOSING.id()) && name().equals("rest"))
+                && model.parameters().stream()
+                        .allMatch(parameter -> parameter.type() instanceof Type.Scalar
+                                || parameter.type() instanceof Type.EnumOf
+                                || parameter.name().equals(METERS));
     }
 }

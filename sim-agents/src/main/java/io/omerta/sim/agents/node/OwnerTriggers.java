@@ -42,8 +42,9 @@ public final class OwnerTriggers {
                 }
             }
             for (NativeModel question : transaction.model().natives()) {
-                if (!question.optionalResult()
-                        && (question.result() == Type.Scalar.BOOL || question.result() == Type.Scalar.UINT)) {
+                if (question.name().equals(Answers.NEXT_LOCK)
+                        || !question.optionalResult()
+                                && (question.result() == Type.Scalar.BOOL || question.result() == Type.Scalar.UINT)) {
                     questions.putIfAbsent(question.name(), question);
                 }
             }

@@ -33,16 +33,23 @@ public final class HonestPolicy implements DecisionModel {
             return Decision.now("answer");
         }
         if (occasion instanceof Occasion.Entered entered) {
-            return react(request, entered.session());
+            return react(request, entered.session(), entered.state());
         }
         return begin(request);
     }
 
-    private Decision react(DecisionRequest request, String session) {
+    private Decision react(DecisionRequest request, String session, String state) {
         Map<String, Argument> arguments = new TreeMap<>();
         arguments.put("session", new Argument.Word(session));
         if (isOffered(request, "allocate_vm", session)) {
             return new Decision("allocate_vm", arguments, 0);
+        }
+        if (isOffered(request, "ready", session)) {
+            return new Decision("ready", arguments, 0);
+        }
+        if (state.equals("01@2.Consumer.METERED") && isOffered(request, "stop", session)) {
+            arguments.put("reason", new Argument.Word("DONE"));
+            return new Decision("stop", arguments, mind.sessionNanos());
         }
         if (isOffered(request, "request_cancel", session)) {
             arguments.put("reason", new Argument.Word("COMPLETED_NORMAL"));
@@ -60,7 +67,7 @@ public final class HonestPolicy implements DecisionModel {
     }
 
     private Decision begin(DecisionRequest request) {
-        LegalAction lock = request.action("initiate_lock");
+        LegalAction lock = request.action(request.action("lock") == null ? "initiate_lock" : "lock");
         if (lock == null || begun == mind.sessions() || request.observation().freeMicros() < mind.amountMicros()) {
             return Decision.WAIT;
         }

@@ -2,6 +2,7 @@ package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Word;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -55,6 +56,10 @@ final class PaymentFindings {
     }
 
     private long paid(PaymentPeer peer, MoneyLock lock, long seconds, long patience) {
+        Settled own = peer.books(seconds).own();
+        if (own.counts(lock.id()) && own.paidMicros(lock.id()) == own.capMicros(lock.id())) {
+            return own.paidMicros(lock.id());
+        }
         Opinion opinion = society.ask(peer, lock, seconds, patience);
         return opinion.settled().counts(lock.id()) ? opinion.settled().paidMicros(lock.id()) : 0;
     }

@@ -6,6 +6,7 @@ import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Word;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.wire.Hash;
@@ -140,7 +141,7 @@ final class Society {
         if (spec.without().contains(MoneyRule.VOUCH)) {
             return new Opinion(books.own(), new LinkedHashMap<>());
         }
-        Set<MoneyLock> related = related(lock);
+        Set<MoneyLock> related = related(lock, books.own());
         Map<PeerId, Map<Hash, Word>> words = new LinkedHashMap<>();
         Map<PeerId, Boolean> said = new LinkedHashMap<>();
         for (int number : acquaintances.get(asking.number())) {
@@ -209,13 +210,16 @@ final class Society {
         asking.inquiry().decide(jury);
     }
 
-    /** The locks on which it depends whether one counts: those of its account, those that pay it, and so on. */
-    private Set<MoneyLock> related(MoneyLock lock) {
+    /** The locks on which it depends whether one counts: those of its account, those that pay it, and so on, as far as words can change them. */
+    private Set<MoneyLock> related(MoneyLock lock, Settled own) {
         Set<MoneyLock> related = new LinkedHashSet<>();
         Set<PeerId> seen = new LinkedHashSet<>(List.of(lock.account()));
         ArrayDeque<PeerId> open = new ArrayDeque<>(seen);
         for (PeerId account = open.poll(); account != null; account = open.poll()) {
             for (MoneyLock each : locksOf.getOrDefault(account, new LinkedHashSet<>())) {
+                if (own.counts(each.id()) && own.paidMicros(each.id()) == own.capMicros(each.id())) {
+                    continue;
+                }
                 related.add(each);
                 if (seen.add(each.account())) {
                     open.add(each.account());

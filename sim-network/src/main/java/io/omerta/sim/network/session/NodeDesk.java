@@ -52,6 +52,17 @@ final class NodeDesk implements OwnedNode {
     }
 
     @Override
+    public List<PeerId> meters() {
+        return population.meters();
+    }
+
+    @Override
+    public long
+            usualEndMillis() { // In whole minutes: else a recorded answer would be useless as soon as a delay changes.
+        return -Math.floorDiv(-owners.lockEndMillis(), 60_000) * 60_000;
+    }
+
+    @Override
     public String nameOf(PeerId peer) {
         OptionalInt address = population.address(peer);
         return address.isEmpty() ? "unknown" : network.population().id(address.getAsInt());

@@ -124,8 +124,7 @@ final class SessionOwners {
         long sinceMillis = nowMillis.getAsLong() - SessionPopulation.EPOCH_MILLIS;
         if (spec.isMetered()
                 && sinceMillis >= TimeUnit.NANOSECONDS.toMillis(spec.metered().fromNanos())) {
-            long untilMillis = nowMillis.getAsLong()
-                    + TimeUnit.NANOSECONDS.toMillis(spec.metered().lockNanos());
+
             trigger(
                     consumer,
                     new SessionKey(ESCROW + "@2", session, "Consumer"),
@@ -135,7 +134,7 @@ final class SessionOwners {
                     population.peer(provider),
                     new Value.Int(amountMicros),
                     new Value.Int(spec.arrivals().hourlyRateMicros()),
-                    new Value.Timestamp(untilMillis),
+                    new Value.Timestamp(lockEndMillis()),
                     ValueList.of(population.meters()));
             return session;
         }
@@ -149,6 +148,12 @@ final class SessionOwners {
                 new Value.Int(amountMicros),
                 new Value.Int(spec.arrivals().hourlyRateMicros()));
         return session;
+    }
+
+    /** When a lock of version 2 ends that is made now. */
+    long lockEndMillis() {
+        return nowMillis.getAsLong()
+                + TimeUnit.NANOSECONDS.toMillis(spec.metered().lockNanos());
     }
 
     /** A machine of a node took an input. */
@@ -272,7 +277,7 @@ final class SessionOwners {
 
     /** Gives a node a command; what a lock asks for is bound from now on. */
     void command(int node, SessionCommand.Trigger command, long delayNanos) {
-        boolean locks = command.trigger().equals(LOCK) || command.trigger().equals(MONEY_LOCK);
+        boolean locks = List.of(LOCK, MONEY_LOCK, "pay").contains(command.trigger());
         if (locks && command.arguments().get(LOCK_AMOUNT) instanceof Value.Int amount) {
             boundMicros.merge(node, amount.value(), Long::sum);
             wanted.put(command.session().session(), amount.value());

@@ -22,6 +22,16 @@ public interface OwnedNode {
     /** The providers that the node had recorded on its chain when the run began; none if it is no consumer. */
     List<PeerId> providers();
 
+    /** Whom locks of version 2 name as meters: five, or none. */
+    default List<PeerId> meters() {
+        return List.of();
+    }
+
+    /** Until when a lock of version 2 that is made now usually lasts, by the clocks of nodes. */
+    default long usualEndMillis() {
+        return 0;
+    }
+
     /** Where a peer is reached, as the scenario names the place; a node knows this of whomever it hears of. */
     String nameOf(PeerId peer);
 
