@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,16 +63,26 @@ final class ToldBalances {
         this.node = node;
     }
 
-    /** Notes an account to ask about; false if it is noted already. */
+    /** Notes an account to ask about; false if it is noted already, or has no place. */
     boolean doubt(PeerId account) {
         if (doubts.containsKey(account)) {
             return false;
         }
         if (doubts.size() == ACCOUNTS_MAX) {
-            doubts.remove(doubts.keySet().iterator().next());
+            Optional<PeerId> free =
+                    doubts.keySet().stream().filter(this::isFreeName).findFirst();
+            if (free.isEmpty() && isFreeName(account)) {
+                return false;
+            }
+            doubts.remove(free.orElseGet(() -> doubts.keySet().iterator().next()));
         }
         doubts.put(account, new Doubt());
         return true;
+    }
+
+    /** Anybody can make up such accounts, so they must not keep this peer from asking about those with money. */
+    private boolean isFreeName(PeerId account) {
+        return !node.books().isKnown(account) && !account.equals(node.identity().peerId());
     }
 
     boolean isCompared(PeerId account) {
@@ -90,7 +101,14 @@ final class ToldBalances {
 
     /** The accounts whose turn it is. */
     List<PeerId> next(int most) {
-        List<PeerId> next = doubts.keySet().stream().limit(most).toList();
+        List<PeerId> free = doubts.keySet().stream()
+                .filter(this::isFreeName)
+                .limit(most / 2)
+                .toList();
+        List<PeerId> next = Stream.concat(
+                        free.stream(), doubts.keySet().stream().filter(account -> !isFreeName(account)))
+                .limit(most)
+                .toList();
         for (PeerId account : next) {
             Doubt doubt = Objects.requireNonNull(doubts.remove(account));
             doubt.answers.clear();

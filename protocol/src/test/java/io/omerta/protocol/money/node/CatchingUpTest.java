@@ -8,6 +8,7 @@ import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Word;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -128,6 +129,12 @@ class CatchingUpTest {
         wakeAfterHours(40, 10);
         Struct again = owner.lock(null, sleeper.place, 9 * AMOUNT);
         assertEquals(Hearing.Result.NEW, sleeper.hear(again));
+        // Whatever else it is made to wonder about meanwhile.
+        for (int name = 0; name < 5_000; name++) {
+            sleeper.money
+                    .catchingUp()
+                    .doubt(PeerId.of(Hash.ofWords(0, 0, 0, name).toByteArray()));
+        }
         mesh.runMinutes(130);
         assertEquals(Beginning.NEVER, sleeper.money.dealings().begins(mesh.id(again)));
         assertSameBalances(0);
