@@ -60,6 +60,10 @@ public final class Belief {
         this.allowanceMicros = allowanceMicros;
     }
 
+    MoneyTerms terms() {
+        return terms;
+    }
+
     /** Sets {@link Allowance#ofServingMicros}. */
     public void allow(long micros) {
         allowanceMicros = micros;

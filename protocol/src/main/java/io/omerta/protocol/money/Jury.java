@@ -11,8 +11,9 @@ import java.util.function.Predicate;
  *
  * @param beliefMicros in each of them
  * @param companions how many must have answered: as many as it takes to be awake
+ * @param isWeighed false without {@link MoneyRule#WEIGHT}: then any one yes decides
  */
-public record Jury(Map<PeerId, Long> beliefMicros, int companions) {
+public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWeighed) {
 
     private static final int MEMBERS_MAX = 20;
 
@@ -30,7 +31,7 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions) {
                 .limit(MEMBERS_MAX)
                 .forEach(name ->
                         members.put(name, Math.min(belief.spareMicros(name, nowSeconds), MoneyTerms.AMOUNT_MAX)));
-        return new Jury(members, companions);
+        return new Jury(members, companions, belief.terms().has(MoneyRule.WEIGHT));
     }
 
     /**
@@ -66,6 +67,9 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions) {
                     no += member.getValue();
                 }
             }
+        }
+        if (!isWeighed) {
+            return voices > 0;
         }
         return answered >= companions && voices >= Math.min(2, companions) && yes > no && PARTS * seated >= all;
     }

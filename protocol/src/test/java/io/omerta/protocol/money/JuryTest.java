@@ -33,6 +33,6 @@ class JuryTest {
                 answers.put(member, votes.charAt(i));
             }
         }
-        assertEquals(isFound, new Jury(belief, 3).finds(answers, vote -> vote == 'y', vote -> vote == 'n'), why);
+        assertEquals(isFound, new Jury(belief, 3, true).finds(answers, vote -> vote == 'y', vote -> vote == 'n'), why);
     }
 }
