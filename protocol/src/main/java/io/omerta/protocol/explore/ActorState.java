@@ -3,7 +3,6 @@ package io.omerta.protocol.explore;
 import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.Instance;
-import io.omerta.protocol.wire.Fingerprint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +13,12 @@ final class ActorState {
     final int number;
     final Member member;
     final Configuration configuration;
+
+    /** Of the member. */
+    final int place;
+
+    /** Timers that run, a bit for each. */
+    final long armed;
 
     /** Place of its state among the actor's. */
     final int state;
@@ -33,12 +38,11 @@ final class ActorState {
     /** By kind and number of the input. */
     final ReactionTable reactions = new ReactionTable();
 
-    /** Whether what must hold of a member by itself has been found to hold. */
+    /** Whether what must hold of a member by itself has been found to hold; of a liar nothing must. */
     boolean sound;
 
-    /** What invariants of several members see, null before anybody has looked. */
-    @Nullable
-    Fingerprint visible;
+    /** Number of what invariants of several members see; 0 before anybody has looked. */
+    int visible;
 
     ActorState(
             int number,
@@ -49,6 +53,9 @@ final class ActorState {
             @Nullable ActorGraph graph) {
         this.number = number;
         this.member = member;
+        this.place = member.place();
+        this.armed = configuration.armedTimers();
+        this.sound = member.byzantine();
         this.configuration = configuration;
         this.state = configuration.actor().states().indexOf(configuration.state());
         this.waiting = waiting;
@@ -62,17 +69,11 @@ final class ActorState {
     }
 
     boolean hasArmedTimer() {
-        return configuration.armedTimers() != 0;
+        return armed != 0;
     }
 
     /** Whether no transition leaves its state. */
     boolean isAtEnd() {
-        String name = state().name();
-        return configuration.actor().transitions().stream().noneMatch(transition -> configuration
-                .actor()
-                .states()
-                .get(transition.from())
-                .name()
-                .equals(name));
+        return configuration.actor().transitions().stream().noneMatch(transition -> transition.from() == state);
     }
 }

@@ -4,20 +4,21 @@ import io.omerta.protocol.language.model.FieldModel;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.language.model.RecordModel;
 import io.omerta.protocol.language.model.Type;
-import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.SignedBody;
+import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
+import io.omerta.protocol.wire.StructuralHash;
 import io.omerta.protocol.wire.TypedCodec;
 import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
-import io.omerta.protocol.wire.ValueMap;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What byzantine members can say. They act as one: each message of their roles, to each member that receives it, with
@@ -37,42 +38,89 @@ final class Adversary {
     private final SymbolicTerms terms;
     private final Domains domains;
     private final Reactions reactions;
-    private final List<MessageModel> messages;
-    private final boolean anybody;
+    private final Knowledge knowledge;
+    private final List<Form> forms = new ArrayList<>();
     private final Set<String> cut = new LinkedHashSet<>();
-    private final Map<List<Integer>, List<Letter>> thought = new LinkedHashMap<>();
+
+    /** What liars see of states, and by its number what they can say then. */
+    private final VisitedStates views = new VisitedStates();
+
+    private final List<Lies[]> thought = new ArrayList<>();
+
+    /**
+     * What one liar can make of one message.
+     *
+     * @param liar its place
+     * @param letters their numbers. Never written to
+     */
+    record Lies(int liar, int[] letters) {}
+
+    /** A message of a liar, and what it has been made into, by the numbers of the values that each field could have. */
+    private record Form(Member liar, MessageModel message, List<Blank> blanks, Map<List<List<Integer>>, Lies> made) {}
+
+    /**
+     * A field that a liar fills in.
+     *
+     * @param codec of the known values that it takes before the usual ones; null if it takes none
+     * @param tried numbers of the values of which it is known whether they fit
+     */
+    private record Blank(@Nullable TypedCodec codec, List<Integer> usual, BitSet tried, BitSet fitting) {}
 
     Adversary(Session session, SymbolicTerms terms, Domains domains, Reactions reactions, List<MessageModel> messages) {
         this.session = session;
         this.terms = terms;
         this.domains = domains;
         this.reactions = reactions;
-        this.messages = messages;
-        this.anybody = session.members().stream().anyMatch(Member::byzantine);
+        this.knowledge = new Knowledge(reactions);
+        for (Member liar : session.members()) {
+            for (MessageModel message : messages) {
+                if (liar.byzantine() && message.sender().equals(liar.role())) {
+                    List<FieldModel> fields = message.body().fields();
+                    List<Blank> blanks = fields.subList(0, fields.size() - (message.signed() ? 1 : 0)).stream()
+                            .map(field -> blank(liar, field))
+                            .toList();
+                    forms.add(new Form(liar, message, blanks, new LinkedHashMap<>()));
+                }
+            }
+        }
     }
 
-    /** Every message that a byzantine member can send. */
-    List<Letter> lies(SystemState state) {
-        if (!anybody) {
-            return List.of();
+    /** Of identities the liar's own comes first, of other values what is known. */
+    private Blank blank(Member liar, FieldModel field) {
+        List<Value> usual = new ArrayList<>();
+        TypedCodec codec = null;
+        if (MessageModel.isSession(field)) {
+            usual.add(session.id());
+        } else if (field.type() == Type.Scalar.PEER_ID) {
+            usual.add(liar.peer());
+            session.members().forEach(member -> usual.add(member.peer()));
+        } else {
+            codec = new TypedCodec(field.name(), field.descriptor());
+            usual.addAll(domains.of(field.name(), field.type()));
         }
-        List<Integer> view = new ArrayList<>();
+        return new Blank(codec, usual.stream().map(knowledge::number).toList(), new BitSet(), new BitSet());
+    }
+
+    /** Every message that a byzantine member can send. Never written to. */
+    Lies[] lies(SystemState state) {
+        StructuralHash view = new StructuralHash();
         for (ActorState actor : state.actors) {
             if (actor.member.byzantine()) {
                 view.add(actor.number);
             }
         }
-        for (Letter letter : state.letters) {
-            if (isSeen(letter)) {
-                view.add(letter.number());
+        for (long word : state.letters) {
+            if (Flight.isOfLiar(word)) {
+                view.add(Flight.number(word));
             }
         }
-        List<Letter> lies = thought.get(view);
-        if (lies == null) {
-            lies = think(state);
-            thought.put(view, lies);
+        int number = views.number(new Fingerprint(view.high(), view.low()));
+        if (number == VisitedStates.ABSENT) {
+            List<int[]> known = knowledge.of(state);
+            thought.add(forms.stream().map(form -> think(form, known)).toArray(Lies[]::new));
+            number = views.add(view.high(), view.low());
         }
-        return lies;
+        return thought.get(number);
     }
 
     /** Names of the messages of which not every body that could be built was tried. */
@@ -80,71 +128,36 @@ final class Adversary {
         return cut;
     }
 
-    private static boolean isSeen(Letter letter) {
-        return letter.from().byzantine() || letter.to().byzantine();
+    private Lies think(Form form, List<int[]> known) {
+        List<List<Integer>> fields = new ArrayList<>();
+        for (Blank blank : form.blanks()) {
+            List<Integer> values = values(blank, known);
+            if (values.size() > VALUES_MAX) {
+                cut.add(form.message().name());
+            }
+            fields.add(List.copyOf(values.subList(0, Math.min(VALUES_MAX, values.size()))));
+        }
+        return form.made().computeIfAbsent(fields, unknown -> letters(form.liar(), form.message(), fields));
     }
 
-    private List<Letter> think(SystemState state) {
-        Set<Value> known = known(state);
-        Set<Letter> lies = new LinkedHashSet<>();
-        for (Member liar : session.members()) {
-            if (liar.byzantine()) {
-                for (MessageModel message : messages) {
-                    if (message.sender().equals(liar.role())) {
-                        for (Struct body : bodies(liar, message, known)) {
-                            for (Member to : session.members()) {
-                                if (to != liar && message.isFor(to.role())) {
-                                    lies.add(reactions.letter(liar, to, message, body));
-                                }
-                            }
-                        }
-                    }
+    private Lies letters(Member liar, MessageModel message, List<List<Integer>> fields) {
+        Set<Integer> letters = new LinkedHashSet<>();
+        for (Struct body : bodies(liar, message, fields)) {
+            for (Member to : session.members()) {
+                if (to != liar && message.isFor(to.role())) {
+                    letters.add(reactions.letter(liar, to, message, body).number());
                 }
             }
         }
-        return List.copyOf(lies);
+        return new Lies(
+                liar.place(), letters.stream().mapToInt(Integer::intValue).toArray());
     }
 
-    private Set<Value> known(SystemState state) {
-        Set<Value> known = new LinkedHashSet<>();
-        for (Letter letter : state.letters) {
-            if (isSeen(letter)) {
-                learn(letter.body(), known);
-            }
-        }
-        for (ActorState actor : state.actors) {
-            if (actor.member.byzantine()) {
-                actor.configuration.variables().forEach(value -> learn(value, known));
-                for (Configuration.Waiting waiting : actor.configuration.waiting()) {
-                    learn(waiting.body(), known);
-                }
-            }
-        }
-        return known;
-    }
-
-    /** A value and all its parts. */
-    private static void learn(Value value, Set<Value> known) {
-        if (value instanceof Value.Absent || !known.add(value)) {
-            return;
-        }
-        if (value instanceof Struct struct) {
-            struct.values().forEach(part -> learn(part, known));
-        } else if (value instanceof ValueList list) {
-            list.elements().forEach(part -> learn(part, known));
-        } else if (value instanceof ValueMap map) {
-            map.keys().forEach(part -> learn(part, known));
-            map.values().forEach(part -> learn(part, known));
-        }
-    }
-
-    private List<Struct> bodies(Member liar, MessageModel message, Set<Value> known) {
+    private List<Struct> bodies(Member liar, MessageModel message, List<List<Integer>> numbers) {
         RecordModel record = message.body();
-        int declared = record.fields().size() - (message.signed() ? 1 : 0);
-        List<List<Value>> fields = new ArrayList<>();
-        for (FieldModel field : record.fields().subList(0, declared)) {
-            fields.add(values(liar, message.name(), field, known));
-        }
+        List<List<Value>> fields = numbers.stream()
+                .map(field -> field.stream().map(knowledge::value).toList())
+                .toList();
         if (Domains.count(fields) > BODIES_MAX) {
             cut.add(message.name());
         }
@@ -163,29 +176,24 @@ final class Adversary {
         return all;
     }
 
-    /** Values for a field: of identities the liar's own first, of others what is known first. */
-    private List<Value> values(Member liar, String message, FieldModel field, Set<Value> known) {
-        if (MessageModel.isSession(field)) {
-            return List.of(session.id());
-        }
-        Set<Value> values = new LinkedHashSet<>();
-        if (field.type() == Type.Scalar.PEER_ID) {
-            values.add(liar.peer());
-            for (Member member : session.members()) {
-                values.add(member.peer());
-            }
-        } else {
-            TypedCodec codec = new TypedCodec(field.name(), field.descriptor());
-            for (Value value : known) {
-                if (codec.check(value) == null) {
-                    values.add(value);
+    /** Numbers of the different values for a field. */
+    private List<Integer> values(Blank blank, List<int[]> known) {
+        Set<Integer> values = new LinkedHashSet<>();
+        TypedCodec codec = blank.codec();
+        if (codec != null) {
+            for (int[] source : known) {
+                for (int value : source) {
+                    if (!blank.tried().get(value)) {
+                        blank.tried().set(value);
+                        blank.fitting().set(value, codec.check(knowledge.value(value)) == null);
+                    }
+                    if (blank.fitting().get(value)) {
+                        values.add(value);
+                    }
                 }
             }
-            values.addAll(domains.of(field.name(), field.type()));
         }
-        if (values.size() > VALUES_MAX) {
-            cut.add(message);
-        }
-        return List.copyOf(values).subList(0, Math.min(VALUES_MAX, values.size()));
+        values.addAll(blank.usual());
+        return List.copyOf(values);
     }
 }

@@ -1,11 +1,8 @@
 package io.omerta.protocol.explore;
 
 import io.omerta.protocol.wire.Fingerprint;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One search through all states, those of fewer moves first. */
@@ -13,15 +10,28 @@ final class BreadthFirst {
     /** States between two reports of progress. */
     private static final int PROGRESS_EVERY = 1024;
 
-    private final Expansion expansion;
+    /** Of a state in which the session can begin. */
+    static final int NO_PARENT = -1;
+
+    /** One state in so many has the fingerprint that was summed up along its run compared with that of the whole. */
+    private static final int COMPARED_EVERY = 64;
+
+    private final Successors successors;
+    private final VainLetters vain;
+    private final Arrivals arrivals;
+    private final @Nullable StubbornSets stubborn;
     private final Checks checks;
     private final Coverage coverage;
-    private final Function<SystemState, Fingerprint> fingerprints;
-    private final Bounds bounds;
-    private final Progress progress;
-    private final IntSupplier version;
     private final VisitedStates visited = new VisitedStates();
-    private final Deque<Node> frontier = new ArrayDeque<>();
+    private final Frontier frontier;
+    private final Moves moves = new Moves();
+
+    /** By number of a state, the one that it was first found from. */
+    private int[] parents = new int[PROGRESS_EVERY];
+
+    /** Moves to the states that are being found. */
+    private int level;
+
     private long transitions;
     private int depth;
     private boolean complete = true;
@@ -30,9 +40,6 @@ final class BreadthFirst {
     /** Whether a state that has not been expanded yet was come to. */
     private boolean open;
 
-    /** A state to go on from. */
-    private record Node(SystemState state, int number, int depth) {}
-
     /**
      * A step after which a property does not hold.
      *
@@ -40,55 +47,84 @@ final class BreadthFirst {
      */
     record Found(Violation violation, int from) {}
 
-    /**
-     * @param fingerprints of equal states equal; states of one fingerprint count as one
-     * @param version of what the expansion relies on
-     */
+    /** @param stubborn null if members are never explored alone */
     BreadthFirst(
-            Expansion expansion,
+            Successors successors,
+            VainLetters vain,
+            Arrivals arrivals,
+            @Nullable StubbornSets stubborn,
             Checks checks,
-            Coverage coverage,
-            Function<SystemState, Fingerprint> fingerprints,
-            Bounds bounds,
-            Progress progress,
-            IntSupplier version) {
-        this.expansion = expansion;
+            Coverage coverage) {
+        this.successors = successors;
+        this.vain = vain;
+        this.arrivals = arrivals;
+        this.stubborn = stubborn;
         this.checks = checks;
         this.coverage = coverage;
-        this.fingerprints = fingerprints;
-        this.bounds = bounds;
-        this.progress = progress;
-        this.version = version;
+        this.frontier = new Frontier(successors, vain);
     }
 
     /** Searches until a property is violated, nothing is left, a bound is reached, or it is outdated. */
     @Nullable
-    Found run(List<Successor> beginnings) {
-        Found found = take(beginnings, null);
-        int before = version.getAsInt();
+    Found run(List<Successor> beginnings, Bounds bounds, Progress progress) {
+        Found found = begin(beginnings);
+        int before = version();
         int sizeAtChange = Integer.MAX_VALUE;
-        for (int expanded = 0; found == null && !frontier.isEmpty(); expanded++) {
-            Node node = frontier.remove();
+        int levelEnd = 0;
+        for (int expanded = 0; found == null && expanded < visited.size(); expanded++) {
+            if (expanded == levelEnd) {
+                level++;
+                levelEnd = visited.size();
+            }
             if (visited.size() >= bounds.states()
                     || (expanded % PROGRESS_EVERY == 0 && !progress.goesOn(visited.size(), transitions, depth))) {
                 complete = false;
                 return null;
             }
-            if (node.depth() == bounds.depth()) {
+            if (level > bounds.depth()) {
                 complete = false;
             } else {
-                found = expand(node);
+                found = expand(frontier.remove(), expanded);
             }
-            if (before != version.getAsInt() && sizeAtChange == Integer.MAX_VALUE) {
+            if (before != version() && sizeAtChange == Integer.MAX_VALUE) {
                 sizeAtChange = visited.size();
             }
             // Soon after the first change, for most changes come together; and before much has been done in vain.
-            outdated = sizeAtChange < Integer.MAX_VALUE && (frontier.isEmpty() || visited.size() / 2 >= sizeAtChange);
-            if (outdated) {
-                return found;
+            if (found == null
+                    && stubborn != null
+                    && sizeAtChange < Integer.MAX_VALUE
+                    && (expanded + 1 == visited.size() || visited.size() / 2 >= sizeAtChange)) {
+                outdated = !stubborn.confirmChoices();
+                if (outdated) {
+                    return null;
+                }
+                before = version();
+                sizeAtChange = Integer.MAX_VALUE;
             }
         }
         return found;
+    }
+
+    /** Of what the choice of moves relies on. */
+    private int version() {
+        return stubborn == null ? 0 : stubborn.version();
+    }
+
+    private @Nullable Found begin(List<Successor> beginnings) {
+        for (Successor step : beginnings) {
+            coverage.step(step);
+            Violation violation = checks.fault(step);
+            if (violation == null) {
+                SystemState state = vain.settled(step.next(), coverage::count);
+                Fingerprint fingerprint = arrivals.fingerprint(state);
+                violation = isNew(fingerprint.high(), fingerprint.low(), NO_PARENT) ? arrive(state) : null;
+            }
+            if (violation != null) {
+                complete = false;
+                return new Found(violation, NO_PARENT);
+            }
+        }
+        return null;
     }
 
     /**
@@ -96,69 +132,97 @@ final class BreadthFirst {
      * that have been expanded: then others could be put off for ever (Bosnacki, Leue and Lluch Lafuente, "Partial-Order
      * Reduction for General State Exploring Algorithms", 2009).
      */
-    private @Nullable Found expand(Node node) {
-        for (int choice = expansion.choice(node.state(), 0);
-                choice != Expansion.ALL;
-                choice = expansion.choice(node.state(), choice)) {
-            open = false;
-            Found found = take(expansion.chosen(), node);
-            if (open || found != null) {
-                return found;
-            }
+    private @Nullable Found expand(SystemState state, int number) {
+        if (number % COMPARED_EVERY == 0 && number(state) != number) {
+            throw new IllegalStateException(
+                    "state " + number + " is not the one that its moves were reckoned to lead to");
         }
-        return take(expansion.all(node.state()), node);
-    }
-
-    private @Nullable Found take(List<Successor> steps, @Nullable Node from) {
-        int parent = from == null ? VisitedStates.NO_PARENT : from.number();
-        int atDepth = from == null ? 0 : from.depth() + 1;
-        for (Successor step : steps) {
-            transitions += from == null ? 0 : 1;
-            coverage.step(from == null ? step.next() : from.state(), step);
-            Violation violation = checks.fault(step);
-            if (violation == null) {
-                violation = arrive(settled(step.next()), parent, atDepth);
+        if (stubborn != null) {
+            stubborn.begin(state);
+        }
+        open = false;
+        boolean all = false;
+        while (!open && !all) {
+            all = stubborn == null || !stubborn.next(state, moves);
+            if (all) {
+                successors.list(state, Successors.EVERYBODY, moves);
             }
+            Violation violation = takeMoves(state, number);
             if (violation != null) {
                 complete = false;
-                return new Found(violation, parent);
+                return new Found(violation, number);
             }
         }
         return null;
     }
 
-    private @Nullable Violation arrive(SystemState state, int parent, int atDepth) {
-        Fingerprint fingerprint = fingerprints.apply(state);
-        if (!visited.add(fingerprint, parent)) {
-            open |= visited.number(fingerprint) > parent;
+    private @Nullable Violation takeMoves(SystemState state, int number) {
+        arrivals.find(state, visited.high(number), visited.low(number), moves);
+        for (int i = 0; i < moves.size(); i++) {
+            visited.prefetch(arrivals.high(i));
+        }
+        Violation violation = null;
+        for (int i = 0; i < moves.size() && violation == null; i++) {
+            violation = take(state, number, i);
+        }
+        return violation;
+    }
+
+    private @Nullable Violation take(SystemState state, int number, int place) {
+        transitions++;
+        long move = moves.get(place);
+        Reaction reaction = successors.reaction(move);
+        Violation fault = reaction != null && coverage.count(reaction.number(), 1) ? checks.fault(reaction) : null;
+        if (fault != null) {
+            return fault;
+        }
+        boolean unsettled = arrivals.countVain(place, coverage);
+        if (!isNew(arrivals.high(place), arrivals.low(place), number)) {
             return null;
         }
-        open = true;
-        depth = atDepth;
+        if (arrivals.isBusy(place)
+                && (reaction == null ? !Moves.isInput(move) : checks.isKnownToHold(state, reaction))) {
+            frontier.add(state, move, unsettled);
+            return null;
+        }
+        return arrive(vain.settled(successors.after(state, move), VainLetters.UNCOUNTED));
+    }
+
+    /** Notes that a state was come to. */
+    private boolean isNew(long high, long low, int parent) {
+        int known = visited.size();
+        int number = visited.add(high, low);
+        open |= number > parent;
+        if (number < known) {
+            return false;
+        }
+        if (number == parents.length) {
+            parents = Arrays.copyOf(parents, 2 * number);
+        }
+        parents[number] = parent;
+        depth = level;
+        return true;
+    }
+
+    private @Nullable Violation arrive(SystemState state) {
         if (state.isQuiet()) {
             coverage.quiet(state);
         }
-        frontier.add(new Node(state, visited.size() - 1, atDepth));
+        frontier.add(state, Moves.NONE, false);
         return checks.check(state);
     }
 
-    /** The state after all that is delivered in vain. */
-    private SystemState settled(SystemState state) {
-        SystemState settled = state;
-        for (Successor vain = expansion.vain(state); vain != null; vain = expansion.vain(settled)) {
-            coverage.step(settled, vain);
-            settled = vain.next();
-        }
-        return settled;
+    int parent(int state) {
+        return parents[state];
     }
 
     /** The number of a state that was found, or {@link VisitedStates#ABSENT}. */
     int number(SystemState state) {
-        return visited.number(fingerprints.apply(state));
+        return visited.number(arrivals.fingerprint(state));
     }
 
-    VisitedStates visited() {
-        return visited;
+    int states() {
+        return visited.size();
     }
 
     long transitions() {
@@ -169,7 +233,7 @@ final class BreadthFirst {
         return depth;
     }
 
-    /** Whether what the expansion relies on has changed meanwhile, so that something may have been left out. */
+    /** Whether what the choice of moves relies on has changed meanwhile, so that something may have been left out. */
     boolean isOutdated() {
         return outdated;
     }

@@ -21,11 +21,7 @@ final class Canonical {
     private final TermHash hashes;
     private final StructuralHash hash = new StructuralHash();
 
-    /** Fingerprints under everybody's own name. */
-    private final PartWords actors = new PartWords();
-
-    private final PartWords letters = new PartWords();
-    private final PartWords answers = new PartWords();
+    private final Reactions reactions;
 
     /** Places of members that can be exchanged for one another, at least two in each. */
     private final List<int[]> classes;
@@ -36,7 +32,8 @@ final class Canonical {
      */
     Canonical(
             Session session,
-            SymbolicTerms terms,
+            TermHash hashes,
+            Reactions reactions,
             ListOrder order,
             List<Call> calls,
             List<Member> named,
@@ -44,7 +41,8 @@ final class Canonical {
             boolean ticks) {
         this.calls = calls;
         this.ordered = ordered;
-        this.hashes = new TermHash(session, terms, order);
+        this.hashes = hashes;
+        this.reactions = reactions;
         this.classes = ticks || order.comparesIdentities() ? List.of() : classes(session, named, order.usesSession());
     }
 
@@ -65,10 +63,12 @@ final class Canonical {
         return classes;
     }
 
+    /** Whether anybody can be exchanged for anybody; if not, {@link StateSums} tell the same states apart. */
+    boolean exchangesMembers() {
+        return !classes.isEmpty();
+    }
+
     Fingerprint fingerprint(SystemState state) {
-        if (classes.isEmpty()) {
-            return underOwnNames(state);
-        }
         long naming = Naming.OWN;
         for (int[] places : classes) {
             naming = named(state, places, naming);
@@ -97,70 +97,28 @@ final class Canonical {
         return named;
     }
 
-    /** The fingerprint where nobody can be exchanged for anybody: the same sums, over words that are known by number. */
-    private Fingerprint underOwnNames(SystemState state) {
-        long highs = 0;
-        long lows = 0;
-        for (ActorState actor : state.actors) {
-            if (!actors.knows(actor.number)) {
-                actors.put(actor.number, hashes.of(actor, Naming.OWN));
-            }
-            highs += actors.high(actor.number);
-            lows += actors.low(actor.number);
-        }
-        for (int i = 0; i < state.letters.length; i++) {
-            Letter letter = state.letters[i];
-            if (!letters.knows(letter.number())) {
-                letters.put(letter.number(), hashes.of(letter, Naming.OWN));
-            }
-            if (ordered) {
-                hash.clear()
-                        .add(letters.high(letter.number()))
-                        .add(letters.low(letter.number()))
-                        .add(placeInChannel(state, i));
-                highs += hash.high();
-                lows += hash.low();
-            } else {
-                highs += letters.high(letter.number());
-                lows += letters.low(letter.number());
-            }
-        }
-        for (Answer answer : state.answers) {
-            if (!answers.knows(answer.number())) {
-                answers.put(answer.number(), hashes.of(answer, Naming.OWN));
-            }
-            highs += answers.high(answer.number());
-            lows += answers.low(answer.number());
-        }
-        hash.clear().add(highs).add(lows).add(state.letters.length).add(state.called);
-        state.addBudget(hash);
-        return new Fingerprint(hash.high(), hash.low());
-    }
-
     /** The fingerprint under a naming. All parts are bags: each tells by itself whom it is about. */
     private Fingerprint under(SystemState state, long naming) {
-        long highs = 0;
-        long lows = 0;
+        Sum sum = new Sum();
         for (ActorState actor : state.actors) {
             Fingerprint part = hashes.of(actor, naming);
             hash.clear().add(part.high()).add(part.low()).add(called(state.called, actor.member));
-            highs += hash.high();
-            lows += hash.low();
+            sum.add(hash.high(), hash.low(), 1);
         }
         for (int i = 0; i < state.letters.length; i++) {
-            Fingerprint part = hashes.of(state.letters[i], naming);
-            hash.clear().add(part.high()).add(part.low()).add(ordered ? placeInChannel(state, i) : 0);
-            highs += hash.high();
-            lows += hash.low();
+            Fingerprint part = hashes.of(reactions.letter(Flight.number(state.letters[i])), naming);
+            if (ordered) {
+                hash.clear().add(part.high()).add(part.low()).add(reactions.placeInChannel(state.letters, i));
+                sum.add(hash.high(), hash.low(), 1);
+            } else {
+                sum.add(part, Flight.copies(state.letters[i]));
+            }
         }
         for (Answer answer : state.answers) {
-            Fingerprint part = hashes.of(answer, naming);
-            highs += part.high();
-            lows += part.low();
+            sum.add(hashes.of(answer, naming), 1);
         }
-        hash.clear().add(highs).add(lows).add(state.letters.length);
-        state.addBudget(hash);
-        return new Fingerprint(hash.high(), hash.low());
+        StateSums.addBudget(sum, state);
+        return sum.fingerprint();
     }
 
     /** The calls of a member that have been made, whoever it is. */
@@ -176,17 +134,5 @@ final class Canonical {
             }
         }
         return made;
-    }
-
-    private static int placeInChannel(SystemState state, int place) {
-        Letter letter = state.letters[place];
-        int earlier = 0;
-        for (int i = 0; i < place; i++) {
-            Letter other = state.letters[i];
-            if (other.from() == letter.from() && other.to() == letter.to()) {
-                earlier++;
-            }
-        }
-        return earlier;
     }
 }

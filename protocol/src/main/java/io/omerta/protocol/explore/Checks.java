@@ -104,18 +104,27 @@ final class Checks {
     @Nullable
     Violation fault(Successor step) {
         for (Reaction reaction : step.reactions()) {
-            Fault fault = reaction.fault();
-            if (fault != null && !reaction.next().member.byzantine()) {
-                return fault(reaction.next(), fault);
+            Violation violation = fault(reaction);
+            if (violation != null) {
+                return violation;
             }
-            if (!punctual.isEmpty() && !reaction.next().member.byzantine()) {
-                for (TransitionModel transition : reaction.moved()) {
-                    if (transition.event() instanceof EventModel.OnTimeout timeout
-                            && punctual.contains(timeout.parameter().name())) {
-                        return new Violation(
-                                NEVER_LATE + timeout.parameter().name(),
-                                reaction.next().member + " waited for all of it");
-                    }
+        }
+        return null;
+    }
+
+    /** What is wrong with a reaction, or null. */
+    @Nullable
+    Violation fault(Reaction reaction) {
+        Fault fault = reaction.fault();
+        if (fault != null && !reaction.next().member.byzantine()) {
+            return fault(reaction.next(), fault);
+        }
+        if (!punctual.isEmpty() && !reaction.next().member.byzantine()) {
+            for (TransitionModel transition : reaction.moved()) {
+                if (transition.event() instanceof EventModel.OnTimeout timeout
+                        && punctual.contains(timeout.parameter().name())) {
+                    return new Violation(
+                            NEVER_LATE + timeout.parameter().name(), reaction.next().member + " waited for all of it");
                 }
             }
         }
@@ -166,7 +175,7 @@ final class Checks {
 
     /** What is wrong with a member, whatever the others are like. */
     private @Nullable Violation check(ActorState actor) {
-        if (actor.sound || actor.member.byzantine()) {
+        if (actor.sound) {
             return null;
         }
         // Who has no timer may still be waiting for a message; whether it waits in vain shows in quiet states.
@@ -185,19 +194,34 @@ final class Checks {
         return violation;
     }
 
-    private @Nullable Violation checkTogether(SystemState state) {
+    /**
+     * Whether it is known that nothing is wrong after a reaction, given that nothing was before it and that a letter is
+     * still in flight.
+     */
+    boolean isKnownToHold(SystemState before, Reaction reaction) {
+        return reaction.next().sound
+                && (ofAll.isEmpty()
+                        || !visibility.isVisible(reaction)
+                        || held.number(seen(before, reaction.next())) != VisitedStates.ABSENT);
+    }
+
+    /** What invariants of several members see of a state after one member has moved. */
+    private Fingerprint seen(SystemState state, ActorState moved) {
         hash.clear();
         for (ActorState actor : state.actors) {
-            Fingerprint visible = visibility.of(actor);
-            hash.add(visible.high()).add(visible.low());
+            hash.add(visibility.of(actor.place == moved.place ? moved : actor));
         }
-        Fingerprint seen = new Fingerprint(hash.high(), hash.low());
-        if (held.contains(seen)) {
+        return new Fingerprint(hash.high(), hash.low());
+    }
+
+    private @Nullable Violation checkTogether(SystemState state) {
+        Fingerprint seen = seen(state, state.actors[0]);
+        if (held.number(seen) != VisitedStates.ABSENT) {
             return null;
         }
         Violation violation = first(ofAll, instances(state));
         if (violation == null) {
-            held.add(seen, VisitedStates.NO_PARENT);
+            held.add(seen.high(), seen.low());
         }
         return violation;
     }

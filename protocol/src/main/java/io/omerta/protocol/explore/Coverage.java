@@ -5,9 +5,8 @@ import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.language.source.Position;
 import io.omerta.protocol.machine.MachineSpec;
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,13 +18,18 @@ final class Coverage {
     private final Map<String, boolean[]> transitions = new LinkedHashMap<>();
     private final Map<String, Long> notices = new LinkedHashMap<>();
 
-    /** Numbers of the reactions that have been counted already. */
-    private final BitSet counted = new BitSet();
+    private final Reactions reactions;
 
-    /** Numbers of the member states that have been counted already. */
-    private final Set<Integer> seen = new LinkedHashSet<>();
+    /** How often each reaction was taken, by its number. */
+    private long[] counts = {};
 
-    Coverage(List<MachineSpec> machines) {
+    /** What is noticed whenever a reaction is taken. */
+    private record Noticed(int reaction, String what) {}
+
+    private final List<Noticed> noticed = new ArrayList<>();
+
+    Coverage(List<MachineSpec> machines, Reactions reactions) {
+        this.reactions = reactions;
         this.machines = machines;
         for (MachineSpec machine : machines) {
             String role = machine.model().name();
@@ -34,45 +38,47 @@ final class Coverage {
         }
     }
 
-    /**
-     * Counts what a step has done.
-     *
-     * @param from the state before it; of a beginning the one after it
-     */
-    void step(SystemState from, Successor step) {
-        for (Reaction reaction : step.reactions()) {
-            boolean isSilent =
-                    reaction.notAwaited() == null && reaction.misaddressed().isEmpty();
-            if (isSilent && counted.get(reaction.number())) {
-                continue;
-            }
-            counted.set(reaction.number());
-            String role = reaction.next().member.role();
-            boolean[] taken = transitions.getOrDefault(role, new boolean[0]);
-            boolean[] reached = states.getOrDefault(role, new boolean[0]);
-            for (TransitionModel transition : reaction.moved()) {
-                taken[transition.index()] = true;
-                reached[transition.from()] = true;
-            }
-            reach(reaction.next());
-            if (reaction.notAwaited() != null) {
-                notice(role + " no longer awaits " + reaction.notAwaited() + " in "
-                        + from.actors[reaction.next().member.place()].state().name());
-            }
-            reaction.misaddressed()
-                    .forEach(message ->
-                            notice(role + " sends " + message.name() + " to a peer that does not receive it"));
-        }
+    /** Counts what a step has done. */
+    void step(Successor step) {
+        step.reactions().forEach(reaction -> count(reaction.number(), 1));
     }
 
-    private void reach(ActorState actor) {
-        if (seen.add(actor.number)) {
-            boolean[] reached = states.getOrDefault(actor.member.role(), new boolean[0]);
-            List<StateModel> models = actor.member.machine().model().states();
-            for (int i = 0; i < reached.length; i++) {
-                reached[i] |= models.get(i).name().equals(actor.state().name());
-            }
+    /** Counts a reaction, by its number. Whether it is taken for the first time. */
+    boolean count(int reaction, int times) {
+        boolean isNew = reaction >= counts.length || counts[reaction] == 0;
+        if (isNew) {
+            meet(reactions.get(reaction));
         }
+        counts[reaction] += times;
+        return isNew;
+    }
+
+    private void meet(Reaction reaction) {
+        if (reaction.number() >= counts.length) {
+            counts = Arrays.copyOf(counts, 2 * (reaction.number() + 1));
+        }
+        String role = reaction.next().member.role();
+        boolean[] taken = transitions.getOrDefault(role, new boolean[0]);
+        boolean[] reached = states.getOrDefault(role, new boolean[0]);
+        for (TransitionModel transition : reaction.moved()) {
+            taken[transition.index()] = true;
+            reached[transition.from()] = true;
+        }
+        reached[reaction.next().state] = true;
+        if (reaction.notAwaited() != null) {
+            noticeAlways(
+                    reaction,
+                    role + " no longer awaits " + reaction.notAwaited() + " in "
+                            + reaction.before().state().name());
+        }
+        reaction.misaddressed()
+                .forEach(message -> noticeAlways(
+                        reaction, role + " sends " + message.name() + " to a peer that does not receive it"));
+    }
+
+    private void noticeAlways(Reaction reaction, String what) {
+        notices.putIfAbsent(what, 0L);
+        noticed.add(new Noticed(reaction.number(), what));
     }
 
     /** Counts the messages that wait for ever in a state in which nothing more happens. */
@@ -93,7 +99,9 @@ final class Coverage {
 
     /** What was noticed and how often, in the order in which it was first seen. */
     Map<String, Long> notices() {
-        return notices;
+        Map<String, Long> all = new LinkedHashMap<>(notices);
+        noticed.forEach(one -> all.merge(one.what(), counts[one.reaction()], Long::sum));
+        return all;
     }
 
     /** For each role that takes part, the states and transitions that were never come by. */

@@ -1,13 +1,10 @@
 package io.omerta.protocol.explore;
 
 import io.omerta.protocol.machine.Reasons;
-import io.omerta.protocol.wire.Fingerprint;
-import io.omerta.protocol.wire.StructuralHash;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,36 +64,26 @@ public final class Explorer {
      * @param faults that each run may have
      */
     public Report explore(Faults faults, Bounds bounds, Reduction reduction, Progress progress) {
-        Report report = null;
-        while (report == null) {
-            report = search(faults, bounds, reduction, progress);
-        }
-        return report;
-    }
-
-    /** One search. Null if it has relied on graphs that have turned out to lack something. */
-    private @Nullable Report search(Faults faults, Bounds bounds, Reduction reduction, Progress progress) {
         boolean reduced = reduction != Reduction.NONE;
         Successors successors = successors();
         Checks checks = checks();
-        Coverage coverage = new Coverage(setup.transaction().machines());
-        StubbornSets stubborn = reduction == Reduction.STATES_AND_ORDERS ? stubborn() : null;
-        Expansion expansion = new Expansion(successors, reduced, stubborn);
-        BreadthFirst search = new BreadthFirst(
-                expansion,
-                checks,
-                coverage,
-                fingerprints(reduced),
-                bounds,
-                progress,
-                stubborn == null ? () -> 0 : graphs::version);
-        BreadthFirst.Found found = search.run(beginnings(successors, faults));
-        if (search.isOutdated() && found == null) {
-            return null;
-        }
+        VainLetters vain = new VainLetters(reactions, successors, reduced);
+        Arrivals arrivals = arrivals(successors, vain, reduced);
+        StubbornSets stubborn = reduction == Reduction.STATES_AND_ORDERS && !graphs.isEmpty()
+                ? new StubbornSets(session, graphs, calls, visibility, successors, setup)
+                : null;
+        Coverage coverage;
+        BreadthFirst search;
+        BreadthFirst.Found found;
+        // A search that has relied on graphs that turn out to lack something is repeated.
+        do {
+            coverage = new Coverage(setup.transaction().machines(), reactions);
+            search = new BreadthFirst(successors, vain, arrivals, stubborn, checks, coverage);
+            found = search.run(beginnings(successors, faults), bounds, progress);
+        } while (search.isOutdated());
         noticeCuts(coverage);
         return new Report(
-                search.visited().size(),
+                search.states(),
                 search.transitions(),
                 search.depth(),
                 search.isComplete(),
@@ -104,8 +91,7 @@ public final class Explorer {
                 setup.timers() == Setup.Timers.TICKS ? List.of() : checks.eventualities(),
                 found == null
                         ? null
-                        : counterexample(
-                                faults, new Runs(successors, checks, text, faults).found(search, expansion, found)),
+                        : counterexample(faults, new Runs(successors, checks, text, faults).found(search, vain, found)),
                 coverage.unreached(roles()),
                 coverage.notices());
     }
@@ -120,7 +106,7 @@ public final class Explorer {
     public Report walk(Faults faults, int count, int depth, RandomChoice random, Progress progress) {
         Successors successors = successors();
         Checks checks = checks();
-        Coverage coverage = new Coverage(setup.transaction().machines());
+        Coverage coverage = new Coverage(setup.transaction().machines(), reactions);
         Walks walks = new Walks(successors, checks, coverage, random, depth);
         Runs.Run violating = walks.run(beginnings(successors, faults), count, progress);
         noticeCuts(coverage);
@@ -158,7 +144,7 @@ public final class Explorer {
         Successors successors = successors();
         beginnings(successors, faults);
         Runs.Run run = new Runs(successors, checks(), text, faults).replay(moves);
-        return new Narrator(session, text, values, new Reasons(setup.transaction())).tell(run);
+        return new Narrator(session, reactions, text, values, new Reasons(setup.transaction())).tell(run);
     }
 
     private void noticeCuts(Coverage coverage) {
@@ -187,17 +173,19 @@ public final class Explorer {
         return setup.timers() == Setup.Timers.TICKS;
     }
 
-    private @Nullable StubbornSets stubborn() {
-        return graphs.isEmpty() ? null : new StubbornSets(session, graphs, calls, visibility, setup);
-    }
-
-    private Function<SystemState, Fingerprint> fingerprints(boolean reduced) {
+    private Arrivals arrivals(Successors successors, VainLetters vain, boolean reduced) {
+        TermHash hashes = null;
         if (reduced && session.members().size() <= Naming.MEMBERS_MAX) {
             ListOrder order = new ListOrder(setup.transaction().model());
-            return new Canonical(session, terms, order, calls, named, setup.ordered(), ticks())::fingerprint;
+            hashes = new TermHash(session, terms, order);
+            Canonical canonical =
+                    new Canonical(session, hashes, reactions, order, calls, named, setup.ordered(), ticks());
+            if (canonical.exchangesMembers()) {
+                return new Arrivals(successors, reactions, vain, canonical::fingerprint, null);
+            }
         }
-        StructuralHash hash = new StructuralHash();
-        return state -> state.fingerprint(hash, setup.ordered());
+        StateSums sums = new StateSums(reactions, hashes, setup.ordered());
+        return new Arrivals(successors, reactions, vain, sums::fingerprint, setup.ordered() ? null : sums);
     }
 
     /** The members that calls and answers name. */

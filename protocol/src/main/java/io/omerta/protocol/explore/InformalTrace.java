@@ -52,7 +52,7 @@ public final class InformalTrace {
     }
 
     /** Every variable of a state: each member with its own, what is in flight, and what led here. */
-    static Map<String, Object> state(SystemState state, String move, ValueText text) {
+    static Map<String, Object> state(SystemState state, List<Letter> inFlight, String move, ValueText text) {
         Map<String, Object> variables = new LinkedHashMap<>();
         variables.put(MOVE, move);
         for (ActorState actor : state.actors) {
@@ -66,7 +66,7 @@ public final class InformalTrace {
             variables.put(actor.member.name(), fields);
         }
         List<Object> letters = new ArrayList<>();
-        for (Letter letter : state.letters) {
+        for (Letter letter : inFlight) {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("from", letter.from().name());
             fields.put("to", letter.to().name());

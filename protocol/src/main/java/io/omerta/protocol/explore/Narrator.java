@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 /** Tells a run step by step. */
 final class Narrator {
     private final Session session;
+    private final Reactions reactions;
     private final MoveText moves;
     private final ValueText values;
     private final Reasons reasons;
 
-    Narrator(Session session, MoveText moves, ValueText values, Reasons reasons) {
+    Narrator(Session session, Reactions reactions, MoveText moves, ValueText values, Reasons reasons) {
         this.session = session;
+        this.reactions = reactions;
         this.moves = moves;
         this.values = values;
         this.reasons = reasons;
@@ -45,7 +47,7 @@ final class Narrator {
                 move instanceof Move.Lie lie
                         ? letter(lie.letter())
                         : move instanceof Move.Repeat repeat ? letter(repeat.letter()) : null,
-                InformalTrace.state(step.next(), text, values));
+                InformalTrace.state(step.next(), reactions.letters(step.next().letters), text, values));
     }
 
     private static Move input(Move move) {

@@ -7,26 +7,26 @@ import java.util.Arrays;
 final class PartWords {
     private static final int PARTS_AT_FIRST = 1024;
 
-    /** Two words for each part; the second is 0 where the part is not known yet. */
+    /** Two words for each part. */
     private long[] words = new long[2 * PARTS_AT_FIRST];
 
+    private boolean[] known = new boolean[PARTS_AT_FIRST];
+
     boolean knows(int part) {
-        return 2 * part < words.length && words[2 * part + 1] != 0;
+        return part < known.length && known[part];
     }
 
     void put(int part, Fingerprint fingerprint) {
-        if (2 * part >= words.length) {
-            words = Arrays.copyOf(words, Math.max(2 * words.length, 2 * (part + 1)));
+        if (part >= known.length) {
+            known = Arrays.copyOf(known, 2 * part);
+            words = Arrays.copyOf(words, 2 * known.length);
         }
+        known[part] = true;
         words[2 * part] = fingerprint.high();
-        words[2 * part + 1] = fingerprint.low() == 0 ? 1 : fingerprint.low();
+        words[2 * part + 1] = fingerprint.low();
     }
 
-    long high(int part) {
-        return words[2 * part];
-    }
-
-    long low(int part) {
-        return words[2 * part + 1];
+    void addTo(Sum sum, int part, int times) {
+        sum.add(words[2 * part], words[2 * part + 1], times);
     }
 }

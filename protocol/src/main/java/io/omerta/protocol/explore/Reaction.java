@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * What a member does on an input, if its host answers in a certain way.
  *
  * @param number among all reactions
+ * @param before the member as it was
  * @param next the member afterwards
  * @param answers what its host was asked and answered
  * @param sent in order; only what its recipient would admit
@@ -21,9 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param fault what was undone, or null
  * @param notAwaited name of a message that no state awaits any more, or null
  * @param misaddressed messages sent to peers that take no part or are not of a role that receives it
+ * @param isLast whether the host has no other way to answer; if it has, that reaction has the next number
+ * @param isRefusal whether nothing at all came of the input
+ * @param isVain whether nothing would come of it later either
+ * @param asked the answers once more, for loops over many states. Never written to
+ * @param words what is sent, as words of a {@link Flight}. Never written to
+ * @param startedTimers a bit for each
  */
 record Reaction(
         int number,
+        ActorState before,
         ActorState next,
         List<Answer> answers,
         List<Letter> sent,
@@ -32,17 +40,18 @@ record Reaction(
         long stopped,
         @Nullable Fault fault,
         @Nullable String notAwaited,
-        List<MessageModel> misaddressed) {
+        List<MessageModel> misaddressed,
+        boolean isLast,
+        boolean isRefusal,
+        boolean isVain,
+        Answer[] asked,
+        long[] words,
+        long startedTimers) {
     Reaction {
         answers = List.copyOf(answers);
         sent = List.copyOf(sent);
         moved = List.copyOf(moved);
         started = Collections.unmodifiableMap(started);
         misaddressed = List.copyOf(misaddressed);
-    }
-
-    /** Whether nothing at all came of the input. */
-    boolean isRefusalBy(ActorState actor) {
-        return next == actor && sent.isEmpty() && moved.isEmpty() && fault == null;
     }
 }

@@ -1,60 +1,42 @@
 package io.omerta.protocol.explore;
 
-import java.util.Arrays;
-
-/**
- * What each input leads to, by number of the input: an open-addressing table that is only added to. Every input leads to
- * something, if only to nothing new, so that an empty array is one that is not known yet.
- */
+/** The number of the first reaction to each input of a member's state: an open-addressing table that is only added to. */
 final class ReactionTable {
+    static final int UNKNOWN = -1;
+
     private static final int SLOTS_AT_FIRST = 4;
 
-    private long[] inputs = new long[SLOTS_AT_FIRST];
-    private Reaction[][] reactions = free(SLOTS_AT_FIRST);
+    /** For each slot the input and 1 more than the number; 0 where it is free. */
+    private long[] words = new long[2 * SLOTS_AT_FIRST];
+
     private int size;
 
-    /** What an input leads to, empty if that is not known yet. */
-    Reaction[] get(long input) {
-        return reactions[slot(input)];
+    int get(long input) {
+        return (int) words[slot(input) + 1] - 1;
     }
 
-    void put(long input, Reaction[] led) {
-        if (2 * size >= inputs.length) {
-            grow();
+    void put(long input, int reaction) {
+        if (4 * size >= words.length) {
+            long[] old = words;
+            words = new long[2 * old.length];
+            for (int at = 0; at < old.length; at += 2) {
+                if (old[at + 1] != 0) {
+                    System.arraycopy(old, at, words, slot(old[at]), 2);
+                }
+            }
         }
         int slot = slot(input);
-        inputs[slot] = input;
-        reactions[slot] = led;
+        words[slot] = input;
+        words[slot + 1] = reaction + 1L;
         size++;
     }
 
-    private static Reaction[][] free(int slots) {
-        Reaction[][] free = new Reaction[slots][];
-        Arrays.fill(free, new Reaction[0]);
-        return free;
-    }
-
     private int slot(long input) {
-        int mask = inputs.length - 1;
-        int slot = (int) (input * 0x9E3779B97F4A7C15L >>> Integer.SIZE) & mask;
-        while (reactions[slot].length > 0 && inputs[slot] != input) {
-            slot = slot + 1 & mask;
+        int mask = words.length - 2;
+        int slot = (int) (input * 0x9E3779B97F4A7C15L >>> 40) & mask;
+        while (words[slot] != input && words[slot + 1] != 0) {
+            slot = (slot + 2) & mask;
         }
         return slot;
-    }
-
-    private void grow() {
-        long[] oldInputs = inputs;
-        Reaction[][] oldReactions = reactions;
-        inputs = new long[2 * oldInputs.length];
-        reactions = free(2 * oldInputs.length);
-        for (int old = 0; old < oldInputs.length; old++) {
-            Reaction[] led = oldReactions[old];
-            if (led.length > 0) {
-                int slot = slot(oldInputs[old]);
-                inputs[slot] = oldInputs[old];
-                reactions[slot] = led;
-            }
-        }
     }
 }

@@ -12,6 +12,8 @@ import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructuralHash;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ final class Reactions {
     private static final long EXPIRE = 2L << 32;
     private static final long CALL = 3L << 32;
     private static final int MOMENT_SHIFT = 34;
+    private static final Answer[] NO_ANSWERS = {};
 
     private record ActorKey(int place, int drawn, Fingerprint configuration) {}
 
@@ -48,6 +51,9 @@ final class Reactions {
     /** Reactions so far. */
     private int count;
 
+    private Reaction[] numbered = new Reaction[64];
+    private final List<Letter> numberedLetters = new ArrayList<>();
+
     /**
      * @param messages of the transaction
      * @param graphs in which what is seen is noted
@@ -57,6 +63,7 @@ final class Reactions {
         this.terms = terms;
         this.host = host;
         this.graphs = graphs;
+        moments.put(nowMillis, 0);
         messages.forEach(message -> kinds.put(message.name(), kinds.size()));
     }
 
@@ -65,28 +72,69 @@ final class Reactions {
         return actor(member, member.machine().initial(), 0);
     }
 
-    Reaction[] start(ActorState actor) {
-        return reactions(actor, START, new MachineInput.Start());
+    Reaction get(int number) {
+        return numbered[number];
     }
 
-    Reaction[] receive(ActorState actor, Letter letter) {
-        return reactions(
-                actor,
-                RECEIVE + letter.number(),
-                new MachineInput.Received(letter.from().peer(), letter.message(), letter.body()));
+    /** The reaction to the same input if the host answers otherwise, or null. The methods for inputs give the first. */
+    @Nullable
+    Reaction other(Reaction reaction) {
+        return reaction.isLast() ? null : numbered[reaction.number() + 1];
     }
 
-    Reaction[] expire(ActorState actor, int timer) {
-        return reactions(actor, EXPIRE + timer, new MachineInput.Expired(timer));
+    Reaction start(ActorState actor) {
+        Reaction known = known(actor, START);
+        return known != null ? known : steps(actor, START, new MachineInput.Start());
     }
 
-    Reaction[] call(ActorState actor, Call call) {
-        return reactions(actor, CALL + call.number(), call.input());
+    Reaction receive(ActorState actor, int letter) {
+        Reaction known = known(actor, RECEIVE + letter);
+        return known != null ? known : steps(actor, RECEIVE + letter, received(letter(letter)));
+    }
+
+    private static MachineInput received(Letter letter) {
+        return new MachineInput.Received(letter.from().peer(), letter.message(), letter.body());
+    }
+
+    Reaction expire(ActorState actor, int timer) {
+        Reaction known = known(actor, EXPIRE + timer);
+        return known != null ? known : steps(actor, EXPIRE + timer, new MachineInput.Expired(timer));
+    }
+
+    Reaction call(ActorState actor, Call call) {
+        Reaction known = known(actor, CALL + call.number());
+        return known != null ? known : steps(actor, CALL + call.number(), call.input());
+    }
+
+    /** How many letters before one in an ordered {@link Flight} have its sender and its recipient. */
+    int placeInChannel(long[] flight, int place) {
+        Member from = letter(Flight.number(flight[place])).from();
+        int earlier = 0;
+        for (int i = 0; i < place; i++) {
+            if (Flight.to(flight[i]) == Flight.to(flight[place])
+                    && letter(Flight.number(flight[i])).from() == from) {
+                earlier++;
+            }
+        }
+        return earlier;
     }
 
     /** A member as it was before it made some random draws, which it will not make again. */
     ActorState forgetful(ActorState before, ActorState after) {
         return actor(before.member, before.configuration, after.drawn);
+    }
+
+    /** Every copy in a {@link Flight}. */
+    List<Letter> letters(long[] flight) {
+        List<Letter> all = new ArrayList<>();
+        for (long word : flight) {
+            all.addAll(Collections.nCopies(Flight.copies(word), letter(Flight.number(word))));
+        }
+        return all;
+    }
+
+    Letter letter(int number) {
+        return numberedLetters.get(number);
     }
 
     Letter letter(Member from, Member to, MessageModel message, Struct body) {
@@ -96,6 +144,7 @@ final class Reactions {
         if (known == null) {
             known = new Letter(letters.size(), kind(message), from, to, message, body);
             letters.put(key, known);
+            numberedLetters.add(known);
         }
         return known;
     }
@@ -123,30 +172,35 @@ final class Reactions {
         return known;
     }
 
-    /** Sets the clock that machines see from now on. */
-    void setClock(long millis) {
-        nowMillis = millis;
-        moment = (long) moments.computeIfAbsent(millis, unknown -> moments.size()) << MOMENT_SHIFT;
-    }
-
-    private Reaction[] reactions(ActorState actor, long input, MachineInput machineInput) {
-        long key = input | moment;
-        Reaction[] known = actor.reactions.get(key);
-        if (known.length == 0) {
-            known = steps(actor, machineInput);
-            actor.reactions.put(key, known);
+    /** Sets the clock that machines see from now on, if there is one. */
+    void setClock(@Nullable Due due) {
+        if (due != null && due.nowMillis() != nowMillis) {
+            nowMillis = due.nowMillis();
+            moment = (long) moments.computeIfAbsent(nowMillis, unknown -> moments.size()) << MOMENT_SHIFT;
         }
-        return known;
     }
 
-    private Reaction[] steps(ActorState actor, MachineInput input) {
+    private @Nullable Reaction known(ActorState actor, long input) {
+        int number = actor.reactions.get(input | moment);
+        return number == ReactionTable.UNKNOWN ? null : numbered[number];
+    }
+
+    private Reaction steps(ActorState actor, long key, MachineInput input) {
         ChosenSurroundings surroundings = surroundings(actor.member, actor.drawn, nowMillis);
-        List<Reaction> reactions = new ArrayList<>();
+        int first = count;
+        Reaction reaction;
         do {
             Outcome outcome = actor.member.machine().step(actor.configuration, input, surroundings);
-            reactions.add(reaction(actor, outcome, surroundings));
-        } while (surroundings.advance());
-        return reactions.toArray(Reaction[]::new);
+            ActorState next = actor(actor.member, outcome.next(), surroundings.drawn());
+            List<Answer> answers = List.copyOf(surroundings.answers());
+            reaction = reaction(actor, next, outcome, answers, !surroundings.advance());
+            if (count == numbered.length) {
+                numbered = Arrays.copyOf(numbered, 2 * count);
+            }
+            numbered[count++] = reaction;
+        } while (!reaction.isLast());
+        actor.reactions.put(key | moment, first);
+        return numbered[first];
     }
 
     /** Surroundings of one step at a time of the clock. */
@@ -154,7 +208,8 @@ final class Reactions {
         return new ChosenSurroundings(session, member, terms, host, drawn, nowMillis);
     }
 
-    private Reaction reaction(ActorState actor, Outcome outcome, ChosenSurroundings surroundings) {
+    private Reaction reaction(
+            ActorState actor, ActorState next, Outcome outcome, List<Answer> answers, boolean isLast) {
         List<Letter> sent = new ArrayList<>();
         List<TransitionModel> moved = new ArrayList<>();
         List<MessageModel> misaddressed = new ArrayList<>();
@@ -182,9 +237,34 @@ final class Reactions {
                 notAwaited = dropped.what();
             }
         }
-        ActorState next = actor(actor.member, outcome.next(), surroundings.drawn());
-        long stopped = actor.configuration.armedTimers() & ~next.configuration.armedTimers();
+        boolean isRefusal = next == actor && sent.isEmpty() && moved.isEmpty() && fault == null;
         return new Reaction(
-                count++, next, surroundings.answers(), sent, moved, started, stopped, fault, notAwaited, misaddressed);
+                count,
+                actor,
+                next,
+                answers,
+                sent,
+                moved,
+                started,
+                actor.armed & ~next.armed,
+                fault,
+                notAwaited,
+                misaddressed,
+                isLast,
+                isRefusal,
+                isRefusal && (notAwaited != null || actor.isAtEnd()),
+                answers.toArray(NO_ANSWERS),
+                sent.isEmpty()
+                        ? Flight.EMPTY
+                        : sent.stream().mapToLong(Flight::word).toArray(),
+                bits(started.keySet()));
+    }
+
+    private static long bits(Iterable<Integer> timers) {
+        long bits = 0;
+        for (int timer : timers) {
+            bits |= 1L << timer;
+        }
+        return bits;
     }
 }

@@ -42,26 +42,24 @@ final class Runs {
      * A run that a search has found. It is put together from the states alone: which moves the search left out depended on
      * what it had seen by then.
      */
-    Run found(BreadthFirst search, Expansion expansion, BreadthFirst.Found found) {
+    Run found(BreadthFirst search, VainLetters letters, BreadthFirst.Found found) {
         Deque<Integer> numbers = new ArrayDeque<>();
-        for (int at = found.from();
-                at != VisitedStates.NO_PARENT;
-                at = search.visited().parent(at)) {
+        for (int at = found.from(); at != BreadthFirst.NO_PARENT; at = search.parent(at)) {
             numbers.push(at);
         }
         List<Successor> steps = new ArrayList<>();
         for (int number : numbers) {
-            steps.addAll(first(steps, expansion, settled -> search.number(last(settled)) == number));
+            steps.addAll(first(steps, letters, settled -> search.number(last(settled)) == number));
         }
-        steps.addAll(first(steps, expansion, settled -> violation(settled) != null));
+        steps.addAll(first(steps, letters, settled -> violation(settled) != null));
         return new Run(steps, found.violation());
     }
 
     /** The first move after some steps, with what is delivered in vain after it, that leads where it should. */
-    private List<Successor> first(List<Successor> steps, Expansion expansion, Predicate<List<Successor>> leads) {
+    private List<Successor> first(List<Successor> steps, VainLetters letters, Predicate<List<Successor>> leads) {
         for (Successor option : options(steps)) {
             List<Successor> settled = new ArrayList<>(List.of(option));
-            for (Successor vain = expansion.vain(last(settled)); vain != null; vain = expansion.vain(last(settled))) {
+            for (Successor vain = letters.first(last(settled)); vain != null; vain = letters.first(last(settled))) {
                 settled.add(vain);
             }
             if (leads.test(settled)) {

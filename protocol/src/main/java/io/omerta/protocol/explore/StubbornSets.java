@@ -1,6 +1,5 @@
 package io.omerta.protocol.explore;
 
-import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.StructuralHash;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -22,16 +21,18 @@ import java.util.List;
 final class StubbornSets {
     private static final int CHOICES_AT_FIRST = 1024;
 
+    /** Places of states have six bits where there are graphs. */
+    private static final int STATES_IN_WORD = 8;
+
     private final Session session;
     private final ActorGraphs all;
     private final List<Call> calls;
     private final Visibility visibility;
+    private final Successors successors;
     private final boolean lateTimers;
 
     /** By place of the member. */
     private final List<ActorGraph> graphs = new ArrayList<>();
-
-    private final StructuralHash hash = new StructuralHash();
 
     /** What of the graphs the choices found so far rely on. */
     private int version;
@@ -42,13 +43,34 @@ final class StubbornSets {
     /** By number and place of the first member; 0 where it has not been found yet. */
     private long[] choices = new long[CHOICES_AT_FIRST];
 
+    /** A choice that the search has relied on, and the first state that it was made for. */
+    private record Choice(SystemState state, int first, long members) {}
+
+    private List<Choice> made = new ArrayList<>();
+
+    /** Number of the row of the state that is looked at, or {@link VisitedStates#ABSENT}. */
+    private int row;
+
+    /** Members with whom a choice for this state is still to be begun. */
+    private long untried;
+
+    /** The last choice for this state that did not suffice. */
+    private long refused;
+
     private final long everybody;
     private final long[] reached;
     private final long[] sends;
     private final long[] available;
 
     /** @param graphs of the session's transaction, not empty */
-    StubbornSets(Session session, ActorGraphs graphs, List<Call> calls, Visibility visibility, Setup setup) {
+    StubbornSets(
+            Session session,
+            ActorGraphs graphs,
+            List<Call> calls,
+            Visibility visibility,
+            Successors successors,
+            Setup setup) {
+        this.successors = successors;
         this.session = session;
         this.all = graphs;
         this.version = graphs.version();
@@ -67,19 +89,59 @@ final class StubbornSets {
         this.available = new long[this.graphs.size()];
     }
 
-    /** All members, a bit for each. */
-    long everybody() {
-        return everybody;
+    /** Changes whenever choices may come out otherwise. */
+    int version() {
+        return all.version();
     }
 
-    /** Whether it is worthwhile to begin a choice with a member. */
-    boolean canMove(SystemState state, int place) {
-        if (state.actors[place].hasArmedTimer() && !lateTimers) {
-            return true;
+    /**
+     * Whether every choice so far comes out the same with the graphs as they are now. Then a new search would only retrace
+     * this one; otherwise the choices are forgotten, for a new one.
+     */
+    boolean confirmChoices() {
+        List<Choice> earlier = made;
+        made = new ArrayList<>();
+        forgetChoices();
+        for (Choice choice : earlier) {
+            row = VisitedStates.ABSENT;
+            if (choose(choice.state(), choice.first()) != choice.members()) {
+                made.clear();
+                forgetChoices();
+                return false;
+            }
         }
-        for (Letter letter : state.letters) {
-            if (letter.to().place() == place) {
-                return true;
+        return true;
+    }
+
+    private void forgetChoices() {
+        version = all.version();
+        rows = new VisitedStates();
+        choices = new long[CHOICES_AT_FIRST];
+    }
+
+    /** Turns to a state. Choices begin with a member who has a letter or a timer to take. */
+    void begin(SystemState state) {
+        row = VisitedStates.ABSENT;
+        refused = everybody;
+        untried = state.addressed();
+        if (!lateTimers) {
+            for (ActorState actor : state.actors) {
+                untried |= actor.hasArmedTimer() ? 1L << actor.place : 0;
+            }
+        }
+    }
+
+    /** Fills a list with the moves of the next choice that suffices but for putting others off. False if there is none. */
+    boolean next(SystemState state, Moves moves) {
+        while (untried != 0) {
+            long members = choose(state, Long.numberOfTrailingZeros(untried));
+            untried &= untried - 1;
+            if (members != everybody && members != refused) {
+                successors.list(state, members, moves);
+                if (suffice(state, moves)) {
+                    return true;
+                }
+                refused = members;
             }
         }
         return false;
@@ -91,13 +153,17 @@ final class StubbornSets {
      *
      * @param first place of a member who is among them
      */
-    long choose(SystemState state, int first) {
-        int place = row(state) * graphs.size() + first;
+    private long choose(SystemState state, int first) {
+        if (row == VisitedStates.ABSENT || version != all.version()) {
+            row = row(state);
+        }
+        int place = row * graphs.size() + first;
         if (place >= choices.length) {
             choices = Arrays.copyOf(choices, Math.max(2 * choices.length, place + 1));
         }
         if (choices[place] == 0) {
             choices[place] = find(state, first);
+            made.add(new Choice(state, first, choices[place]));
         }
         return choices[place];
     }
@@ -105,23 +171,26 @@ final class StubbornSets {
     /** Number of what choices depend on. Leaves behind what can arrive at members. */
     private int row(SystemState state) {
         if (version != all.version()) {
-            version = all.version();
-            rows = new VisitedStates();
-            choices = new long[choices.length];
+            forgetChoices();
         }
         for (ActorState actor : state.actors) {
-            available[actor.member.place()] = actor.waiting;
+            available[actor.place] = actor.waiting;
         }
-        for (Letter letter : state.letters) {
-            available[letter.to().place()] |= 1L << letter.kind();
+        for (long word : state.letters) {
+            available[Flight.to(word)] |= Flight.kindBit(word);
         }
-        hash.clear().add(state.called).add(state.faults.lies() > 0 ? 1 : 0);
+        StructuralHash hash = new StructuralHash().add(state.called);
+        long states = state.faults.lies() > 0 ? 1 : 0;
         for (ActorState actor : state.actors) {
-            hash.add(actor.state).add(available[actor.member.place()]);
+            hash.add(available[actor.place]);
+            states = states * Long.SIZE + actor.state;
+            if (actor.place % STATES_IN_WORD == STATES_IN_WORD - 1) {
+                hash.add(states);
+                states = 0;
+            }
         }
-        Fingerprint row = new Fingerprint(hash.high(), hash.low());
-        rows.add(row, VisitedStates.NO_PARENT);
-        return rows.number(row);
+        hash.add(states);
+        return rows.add(hash.high(), hash.low());
     }
 
     private long find(SystemState state, int first) {
@@ -220,34 +289,26 @@ final class StubbornSets {
      *
      * @param moves all that the chosen members can do
      */
-    boolean suffice(SystemState state, List<Successor> moves) {
+    private boolean suffice(SystemState state, Moves moves) {
         boolean isOneSure = false;
-        for (Successor move : moves) {
-            if (state.faults.lies() > 0 && isOfLiar(move.move())) {
+        for (int i = 0; i < moves.size(); i++) {
+            long move = moves.get(i);
+            if (state.faults.lies() > 0 && successors.isOfLiar(state, move)) {
                 return false;
             }
-            isOneSure |= move.move() instanceof Move.Deliver || move.move() instanceof Move.Expire;
-            for (Reaction reaction : move.reactions()) {
-                ActorState before = state.actors[reaction.next().member.place()];
-                if (!visibility.of(before).equals(visibility.of(reaction.next())) || asksForAll(state, reaction)) {
-                    return false;
-                }
+            // An input that is interrupted is among the moves as a whole one, too.
+            isOneSure |= Moves.kind(move) == Moves.DELIVER || Moves.kind(move) == Moves.EXPIRE;
+            Reaction reaction = successors.reaction(move);
+            if (reaction != null && (visibility.isVisible(reaction) || asksForAll(state, reaction))) {
+                return false;
             }
         }
         return isOneSure;
     }
 
-    /** Whether liars have a part in a move: they know what is on its way from them and to them. */
-    private static boolean isOfLiar(Move move) {
-        return move.member().byzantine()
-                || (move instanceof Move.Deliver deliver
-                        && deliver.letter().from().byzantine())
-                || (move instanceof Move.Lose lose && lose.letter().from().byzantine());
-    }
-
     /** Whether a host is asked for the first time what every host answers alike. */
     private static boolean asksForAll(SystemState state, Reaction reaction) {
-        for (Answer answer : reaction.answers()) {
+        for (Answer answer : reaction.asked()) {
             if (((ValueList) answer.key()).get(0) instanceof Value.Absent && !state.knows(answer)) {
                 return true;
             }

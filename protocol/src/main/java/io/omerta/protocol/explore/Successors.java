@@ -1,17 +1,18 @@
 package io.omerta.protocol.explore;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds every move that is possible in a state, always in the same order. */
+/** Finds every move that is possible in a state, always in the same order, and the states that they lead to. */
 final class Successors {
-    private static final long EVERYBODY = -1;
+    static final long EVERYBODY = -1;
 
     private final Session session;
     private final Reactions reactions;
-    private final List<Call> calls;
+    private final Call[] calls;
+    private final long allCalled;
     private final Adversary adversary;
     private final boolean ordered;
     private final boolean lateTimers;
@@ -21,7 +22,8 @@ final class Successors {
     Successors(Session session, Reactions reactions, List<Call> calls, Adversary adversary, Setup setup) {
         this.session = session;
         this.reactions = reactions;
-        this.calls = calls;
+        this.calls = calls.toArray(Call[]::new);
+        this.allCalled = calls.stream().mapToLong(Call::once).reduce(0, (a, b) -> a | b);
         this.adversary = adversary;
         this.ordered = setup.ordered();
         this.journalFirst = setup.journal() == Setup.Journal.BEFORE_SENDING;
@@ -32,18 +34,19 @@ final class Successors {
     /** The states in which a session can begin: all members have started, one after the other. */
     List<Successor> beginnings(Faults faults) {
         ActorState[] actors = session.members().stream().map(reactions::initial).toArray(ActorState[]::new);
-        SystemState nothing =
-                new SystemState(actors, new Letter[0], new Answer[0], faults, 0, ticks ? Due.none(session) : null);
-        setClock(nothing);
+        SystemState nothing = new SystemState(actors, Flight.EMPTY, new Answer[0], faults, 0, ticks ? Due.NONE : null);
+        reactions.setClock(nothing.due);
         List<Successor> begun = new ArrayList<>();
         begin(nothing, 0, List.of(), begun);
         return begun;
     }
 
     private void begin(SystemState state, int place, List<Reaction> before, List<Successor> begun) {
-        for (Reaction reaction : reactions.start(state.actors[place])) {
-            SystemState next = state.after(reaction, null, 0, ordered);
-            if (next != null) {
+        for (Reaction reaction = reactions.start(state.actors[place]);
+                reaction != null;
+                reaction = reactions.other(reaction)) {
+            if (state.allows(reaction)) {
+                SystemState next = reacted(state, reaction, state.letters, 0, state.due);
                 List<Reaction> all = new ArrayList<>(before);
                 all.add(reaction);
                 if (place + 1 == state.actors.length) {
@@ -57,239 +60,259 @@ final class Successors {
         }
     }
 
-    /** All moves. */
+    /** All moves, each with the state after it. */
     List<Successor> of(SystemState state) {
-        return of(state, EVERYBODY);
+        Moves moves = new Moves();
+        list(state, EVERYBODY, moves);
+        List<Successor> found = new ArrayList<>(moves.size());
+        for (int i = 0; i < moves.size(); i++) {
+            long move = moves.get(i);
+            Reaction reaction = reaction(move);
+            found.add(new Successor(
+                    told(state, move), after(state, move), reaction == null ? List.of() : List.of(reaction)));
+        }
+        return found;
     }
 
     /**
-     * The moves of some members.
+     * Fills a list with the moves of some members.
      *
      * @param members a bit for each
      */
-    List<Successor> of(SystemState state, long members) {
-        setClock(state);
-        List<Successor> found = new ArrayList<>();
+    void list(SystemState state, long members, Moves found) {
+        found.clear();
+        reactions.setClock(state.due);
         addDeliveries(state, members, found);
         if (!lateTimers || state.letters.length == 0) {
             addExpiries(state, members, found);
         }
-        setClock(state);
-        addCalls(state, members, found);
-        addFaults(state, members, found.size(), found);
-        return found;
-    }
-
-    private void setClock(SystemState state) {
-        if (state.due != null) {
-            reactions.setClock(state.due.nowMillis());
+        if (state.called != allCalled) {
+            addCalls(state, members, found);
+        }
+        int inputs = found.size();
+        Faults left = state.faults;
+        if (left.drops() > 0 || left.duplicates() > 0 || left.lies() > 0) {
+            addLossesAndRepetitions(state, members, found);
+        }
+        if (left.crashes() > 0) {
+            addCrashes(state, members, inputs, found);
+        }
+        if (left.lies() > 0) {
+            addLies(state, members, found);
         }
     }
 
-    private static boolean isAmong(long members, Member member) {
-        return (members >>> member.place() & 1) != 0;
+    private static boolean isAmong(long members, int place) {
+        return (members >>> place & 1) != 0;
+    }
+
+    /** Whether a letter can arrive now. */
+    boolean isNext(long[] flight, int place) {
+        return !ordered || reactions.placeInChannel(flight, place) == 0;
+    }
+
+    private void addDeliveries(SystemState state, long members, Moves found) {
+        for (int i = 0; i < state.letters.length; i++) {
+            long word = state.letters[i];
+            if (isAmong(members, Flight.to(word)) && isNext(state.letters, i)) {
+                addInput(
+                        state,
+                        Moves.DELIVER,
+                        i,
+                        reactions.receive(state.actors[Flight.to(word)], Flight.number(word)),
+                        found);
+            }
+        }
+    }
+
+    private void addExpiries(SystemState state, long members, Moves found) {
+        Due due = state.due == null ? null : state.due.jumped();
+        reactions.setClock(due);
+        for (ActorState actor : state.actors) {
+            for (long left = isAmong(members, actor.place) ? actor.armed : 0; left != 0; left &= left - 1) {
+                int timer = Long.numberOfTrailingZeros(left);
+                if (due == null || due.of(actor.place, timer) <= due.nowMillis()) {
+                    addInput(state, Moves.EXPIRE, timer, reactions.expire(actor, timer), found);
+                }
+            }
+        }
+        reactions.setClock(state.due);
+    }
+
+    private void addCalls(SystemState state, long members, Moves found) {
+        for (int i = 0; i < calls.length; i++) {
+            Call call = calls[i];
+            if ((state.called & call.once()) == 0
+                    && isAmong(members, call.member().place())) {
+                addInput(
+                        state,
+                        Moves.CALL,
+                        i,
+                        reactions.call(state.actors[call.member().place()], call),
+                        found);
+            }
+        }
+    }
+
+    /** A move for each way in which the host may still answer. A call that is refused is none. */
+    private void addInput(SystemState state, int kind, int index, Reaction first, Moves found) {
+        for (Reaction reaction = first; reaction != null; reaction = reactions.other(reaction)) {
+            if ((kind != Moves.CALL || !reaction.isRefusal()) && state.allows(reaction)) {
+                found.add(kind, index, reaction.number());
+            }
+        }
+    }
+
+    /** When the network may lose nothing any more, a liar may still keep its own letter back, for a lie. */
+    private void addLossesAndRepetitions(SystemState state, long members, Moves found) {
+        Faults left = state.faults;
+        for (int i = 0; i < state.letters.length; i++) {
+            int letter = Flight.number(state.letters[i]);
+            if (isAmong(members, Flight.to(state.letters[i]))) {
+                if (left.drops() > 0
+                        || (left.lies() > 0 && reactions.letter(letter).from().byzantine())) {
+                    found.add(Moves.LOSE, i, letter);
+                }
+                if (left.duplicates() > 0) {
+                    found.add(Moves.REPEAT, i, letter);
+                }
+            }
+        }
+    }
+
+    private void addLies(SystemState state, long members, Moves found) {
+        for (Adversary.Lies lies : adversary.lies(state)) {
+            if (isAmong(members, lies.liar())) {
+                for (int letter : lies.letters()) {
+                    found.add(Moves.LIE, 0, letter);
+                }
+            }
+        }
     }
 
     /**
-     * The delivery of a message of which nothing can ever come, or null: in every run it could as well be made at once.
-     * Liars learn even from such a message, and may know what they have sent only as long as it is on its way.
+     * A crash costs a member what was on its way to it, and what it had not sent yet.
+     *
+     * @param inputs how many of the moves found so far are inputs of members
      */
+    private void addCrashes(SystemState state, long members, int inputs, Moves found) {
+        for (long left = members & state.addressed(); left != 0; left &= left - 1) {
+            found.add(Moves.CRASH, Long.numberOfTrailingZeros(left), 0);
+        }
+        for (int i = 0; i < inputs; i++) {
+            int of = reactions.get(Moves.number(found.get(i))).words().length;
+            for (int sent = 0; sent < of; sent++) {
+                found.addInterrupted(found.get(i), journalFirst ? sent : sent + 1);
+            }
+        }
+    }
+
+    /** The reaction that a member has gone through after a move, or null. */
     @Nullable
-    Successor vain(SystemState state) {
-        setClock(state);
-        for (int i = 0; i < state.letters.length; i++) {
-            Letter letter = state.letters[i];
-            ActorState to = state.actors[letter.to().place()];
-            if ((to.awaited >>> letter.kind() & 1) != 0) {
-                continue;
-            }
-            boolean isLiars = to.member.byzantine() || letter.from().byzantine();
-            if ((!isLiars || state.faults.lies() == 0) && isNext(state, i)) {
-                Reaction reaction = reactions.receive(to, letter)[0];
-                if (reaction.isRefusalBy(to) && (reaction.notAwaited() != null || to.isAtEnd())) {
-                    Move move = new Move.Deliver(letter, List.of());
-                    return new Successor(move, state.with(state.without(i), state.faults), List.of(reaction));
-                }
-            }
-        }
-        return null;
+    Reaction reaction(long move) {
+        return Moves.isInput(move) && (journalFirst || !Moves.isInterrupted(move))
+                ? reactions.get(Moves.number(move))
+                : null;
     }
 
-    private void addDeliveries(SystemState state, long members, List<Successor> found) {
-        for (int i = 0; i < state.letters.length; i++) {
-            Letter letter = state.letters[i];
-            if (isAmong(members, letter.to()) && isNext(state, i)) {
-                Letter[] rest = state.without(i);
-                for (Reaction reaction :
-                        reactions.receive(state.actors[letter.to().place()], letter)) {
-                    add(
-                            state.after(reaction, rest, state.called, ordered),
-                            reaction,
-                            found,
-                            () -> new Move.Deliver(letter, reaction.answers()));
-                }
-            }
-        }
+    /** The bit that a move takes if it is a call, or 0. */
+    long once(long move) {
+        return Moves.kind(move) == Moves.CALL ? calls[Moves.index(move)].once() : 0;
     }
 
-    /** Whether a letter can arrive now; of equal ones, the first stands for all. */
-    private boolean isNext(SystemState state, int place) {
-        Letter letter = state.letters[place];
-        if (!ordered) {
-            return place == 0 || state.letters[place - 1] != letter;
-        }
-        for (int i = 0; i < place; i++) {
-            Letter earlier = state.letters[i];
-            if (earlier.from() == letter.from() && earlier.to() == letter.to()) {
-                return false;
-            }
-        }
-        return true;
+    /** The clock when an input is taken. */
+    static Due clock(Due before, long move) {
+        return Moves.kind(move) == Moves.EXPIRE ? before.jumped() : before;
     }
 
-    private void addExpiries(SystemState before, long members, List<Successor> found) {
-        long next = before.due == null ? Due.NEVER : before.due.next();
-        SystemState state = before.due == null ? before : before.at(before.due.at(next));
-        setClock(state);
-        for (ActorState actor : state.actors) {
-            long armed = isAmong(members, actor.member) ? actor.configuration.armedTimers() : 0;
-            for (long left = armed; left != 0; left &= left - 1) {
-                int timer = Long.numberOfTrailingZeros(left);
-                if (state.due != null && state.due.of(actor.member, timer) > next) {
-                    continue;
-                }
-                for (Reaction reaction : reactions.expire(actor, timer)) {
-                    add(
-                            state.after(reaction, null, state.called, ordered),
-                            reaction,
-                            found,
-                            () -> new Move.Expire(actor.member, timer, reaction.answers()));
-                }
-            }
+    /** Whether liars have a part in a move: they know what is on its way from them and to them. */
+    boolean isOfLiar(SystemState state, long move) {
+        int kind = Moves.kind(move);
+        if (kind == Moves.LOSE || (kind == Moves.DELIVER && !Moves.isInterrupted(move))) {
+            return Flight.isOfLiar(state.letters[Moves.index(move)]);
         }
+        return Moves.isInput(move)
+                ? reactions.get(Moves.number(move)).next().member.byzantine()
+                : told(state, move).member().byzantine();
     }
 
-    private void addCalls(SystemState state, long members, List<Successor> found) {
-        for (Call call : calls) {
-            ActorState actor = state.actors[call.member().place()];
-            if (isAmong(members, call.member()) && (state.called & call.once()) == 0) {
-                for (Reaction reaction : reactions.call(actor, call)) {
-                    if (!reaction.isRefusalBy(actor)) {
-                        add(
-                                state.after(reaction, null, state.called | call.once(), ordered),
-                                reaction,
-                                found,
-                                () -> new Move.Make(call, reaction.answers()));
-                    }
-                }
-            }
+    /** The state after one of its moves. */
+    SystemState after(SystemState state, long move) {
+        if (!Moves.isInput(move)) {
+            return afterFault(state, move);
         }
+        Reaction reaction = reactions.get(Moves.number(move));
+        if (Moves.isInterrupted(move)) {
+            return interrupted(state, reaction, move);
+        }
+        long[] flight =
+                Moves.kind(move) == Moves.DELIVER ? Flight.without(state.letters, Moves.index(move)) : state.letters;
+        return reacted(
+                state, reaction, flight, state.called | once(move), state.due == null ? null : clock(state.due, move));
     }
 
-    /** @param inputs how many of the moves found so far are inputs of members */
-    private void addFaults(SystemState state, long members, int inputs, List<Successor> found) {
+    private SystemState reacted(SystemState state, Reaction reaction, long[] flight, long called, @Nullable Due due) {
+        return new SystemState(
+                state.actorsWith(reaction.next()),
+                Flight.and(flight, reaction.words(), ordered),
+                state.answersWith(reaction),
+                state.faults,
+                called,
+                due == null ? null : due.after(reaction));
+    }
+
+    private SystemState afterFault(SystemState state, long move) {
         Faults left = state.faults;
-        for (int i = 0; i < state.letters.length; i++) {
-            Letter letter = state.letters[i];
-            boolean isRepeated = i > 0 && !ordered && state.letters[i - 1] == letter;
-            if (isRepeated || !isAmong(members, letter.to())) {
-                continue;
-            }
-            if (left.drops() > 0) {
-                found.add(new Successor(
-                        new Move.Lose(letter), state.with(state.without(i), left.withoutDrop()), List.of()));
-            } else if (left.lies() > 0 && letter.from().byzantine()) {
-                found.add(new Successor(
-                        new Move.Lose(letter), state.with(state.without(i), left.withoutLie()), List.of()));
-            }
-            if (left.duplicates() > 0) {
-                found.add(new Successor(
-                        new Move.Repeat(letter),
-                        state.with(state.and(letter, ordered), left.withoutDuplicate()),
-                        List.of()));
-            }
-        }
-        if (left.crashes() > 0) {
-            addCrashes(state, members, List.copyOf(found.subList(0, inputs)), found);
-        }
-        if (left.lies() > 0) {
-            for (Letter lie : adversary.lies(state)) {
-                if (!isAmong(members, lie.from())) {
-                    continue;
-                }
-                found.add(new Successor(
-                        new Move.Lie(lie), state.with(state.and(lie, ordered), left.withoutLie()), List.of()));
-            }
-        }
-    }
-
-    /** A crash costs a member what was on its way to it, and what it had not sent yet. */
-    private void addCrashes(SystemState state, long members, List<Successor> inputs, List<Successor> found) {
-        for (Member member : session.members()) {
-            if (isAmong(members, member) && isAddressed(state, member)) {
-                found.add(new Successor(new Move.Crash(member), crashed(state, member), List.of()));
-            }
-        }
-        for (Successor input : inputs) {
-            int of = input.reactions().get(0).sent().size();
-            for (int sent = 0; sent <= of; sent++) {
-                addCrash(state, input, sent, found);
-            }
-        }
-    }
-
-    private static boolean isAddressed(SystemState state, Member member) {
-        for (Letter letter : state.letters) {
-            if (letter.to() == member) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static SystemState crashed(SystemState state, Member member) {
-        return state.with(withoutThoseTo(state.letters, member), state.faults.withoutCrash());
-    }
-
-    private static Letter[] withoutThoseTo(Letter[] letters, Member member) {
-        List<Letter> others = new ArrayList<>();
-        for (Letter letter : letters) {
-            if (letter.to() != member) {
-                others.add(letter);
-            }
-        }
-        return others.toArray(Letter[]::new);
+        return switch (Moves.kind(move)) {
+            case Moves.LOSE -> state.with(
+                    Flight.without(state.letters, Moves.index(move)),
+                    left.drops() > 0 ? left.withoutDrop() : left.withoutLie());
+            case Moves.CRASH -> state.with(
+                    Flight.withoutThoseTo(state.letters, Moves.index(move)), left.withoutCrash());
+            default -> state.with(
+                    Flight.and(state.letters, new long[] {Flight.word(reactions.letter(Moves.number(move)))}, ordered),
+                    Moves.kind(move) == Moves.LIE ? left.withoutLie() : left.withoutDuplicate());
+        };
     }
 
     /**
      * A crash while a member takes an input. Written before anything is sent, the input has been taken and the rest of its
      * messages is lost; written afterwards, messages have left that the member knows nothing of.
      */
-    private void addCrash(SystemState state, Successor input, int sent, List<Successor> found) {
-        Reaction reaction = input.reactions().get(0);
-        ActorState before = state.actors[reaction.next().member.place()];
-        int of = reaction.sent().size();
-        boolean isAnOtherOutcome = journalFirst ? sent < of : sent > 0;
-        if (isAnOtherOutcome) {
-            SystemState next = state.after(
-                    reaction,
-                    journalFirst ? reaction.next() : reactions.forgetful(before, reaction.next()),
-                    reaction.sent().subList(0, sent),
-                    withoutThoseTo(state.letters, before.member),
-                    input.next().called,
-                    ordered);
-            if (next != null) {
-                found.add(new Successor(
-                        new Move.Interrupted(input.move(), sent, of),
-                        next.with(next.letters, state.faults.withoutCrash()),
-                        journalFirst ? List.of(reaction) : List.of()));
-            }
-        }
+    private SystemState interrupted(SystemState state, Reaction reaction, long move) {
+        ActorState becomes = journalFirst ? reaction.next() : reactions.forgetful(reaction.before(), reaction.next());
+        long[] sent = Arrays.copyOf(reaction.words(), Moves.sent(move));
+        return new SystemState(
+                state.actorsWith(becomes),
+                Flight.and(Flight.withoutThoseTo(state.letters, becomes.place), sent, ordered),
+                state.answersWith(reaction),
+                state.faults.withoutCrash(),
+                state.called | once(move),
+                state.due == null || becomes != reaction.next() ? state.due : state.due.after(reaction));
     }
 
-    private static void add(@Nullable SystemState next, Reaction reaction, List<Successor> found, Supplier<Move> move) {
-        if (next != null) {
-            found.add(new Successor(move.get(), next, List.of(reaction)));
-        }
+    private Move told(SystemState state, long move) {
+        return switch (Moves.kind(move)) {
+            case Moves.LOSE -> new Move.Lose(reactions.letter(Moves.number(move)));
+            case Moves.REPEAT -> new Move.Repeat(reactions.letter(Moves.number(move)));
+            case Moves.LIE -> new Move.Lie(reactions.letter(Moves.number(move)));
+            case Moves.CRASH -> new Move.Crash(session.members().get(Moves.index(move)));
+            default -> toldInput(state, move);
+        };
+    }
+
+    private Move toldInput(SystemState state, long move) {
+        Reaction reaction = reactions.get(Moves.number(move));
+        int index = Moves.index(move);
+        Move input =
+                switch (Moves.kind(move)) {
+                    case Moves.DELIVER -> new Move.Deliver(
+                            reactions.letter(Flight.number(state.letters[index])), reaction.answers());
+                    case Moves.EXPIRE -> new Move.Expire(reaction.next().member, index, reaction.answers());
+                    default -> new Move.Make(calls[index], reaction.answers());
+                };
+        return Moves.isInterrupted(move)
+                ? new Move.Interrupted(input, Moves.sent(move), reaction.sent().size())
+                : input;
     }
 }

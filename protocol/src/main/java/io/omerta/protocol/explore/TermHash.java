@@ -32,6 +32,9 @@ final class TermHash {
     private final List<@Nullable PartHashes> letters = new ArrayList<>();
     private final List<@Nullable PartHashes> answers = new ArrayList<>();
 
+    /** Hashes are of values with hashes and signatures in them: each is looked into once. */
+    private final Map<Hash, PartHashes> digests = new LinkedHashMap<>();
+
     /** What is known of one part: the members that it tells of, a bit for each, and its fingerprints by naming of these. */
     private static final class PartHashes {
         private final long members;
@@ -148,9 +151,19 @@ final class TermHash {
     private void addOrigin(StructuralHash hash, Hash digest, long naming) {
         SymbolicTerms.HashOf origin = terms.origin(digest);
         if (origin != null) {
-            hash.add(origin.domain().label());
-            add(hash, origin.value(), naming);
+            Fingerprint term = digest(digest, origin)
+                    .under(naming, inner -> add(inner.add(origin.domain().label()), origin.value(), naming));
+            hash.add(term.high()).add(term.low());
         }
+    }
+
+    private PartHashes digest(Hash digest, SymbolicTerms.HashOf origin) {
+        PartHashes known = digests.get(digest);
+        if (known == null) {
+            known = new PartHashes(members(origin.value()));
+            digests.put(digest, known);
+        }
+        return known;
     }
 
     private void addOrigin(StructuralHash hash, ByteString bytes, long naming) {
@@ -208,20 +221,27 @@ final class TermHash {
             return session.member(peer) == null ? 0 : 1L << place(peer);
         } else if (value instanceof Hash digest) {
             SymbolicTerms.HashOf origin = terms.origin(digest);
-            return origin == null || !isTerm(digest) ? 0 : members(origin.value());
+            return origin == null || !isTerm(digest) ? 0 : digest(digest, origin).members;
         } else if (value instanceof Signature signature) {
             return members(terms.signer(signature)) | members(terms.signed(signature));
         } else if (value instanceof ByteString bytes) {
             Value origin = terms.origin(bytes);
             return origin == null ? 0 : members(origin);
         } else if (value instanceof ValueList list) {
-            return list.elements().stream().mapToLong(this::members).reduce(0, (a, b) -> a | b);
+            return members(list.elements());
         } else if (value instanceof Struct struct) {
-            return struct.values().stream().mapToLong(this::members).reduce(0, (a, b) -> a | b);
+            return members(struct.values());
         } else if (value instanceof ValueMap map) {
-            long ofKeys = map.keys().stream().mapToLong(this::members).reduce(0, (a, b) -> a | b);
-            return map.values().stream().mapToLong(this::members).reduce(ofKeys, (a, b) -> a | b);
+            return members(map.keys()) | members(map.values());
         }
         return 0;
+    }
+
+    private long members(List<Value> values) {
+        long members = 0;
+        for (Value value : values) {
+            members |= members(value);
+        }
+        return members;
     }
 }

@@ -15,6 +15,7 @@ final class Visibility {
     private static final int FIRST_VARIABLE = 2;
 
     private final PropertyScope scope;
+    private final VisitedStates views = new VisitedStates();
     private final StructuralHash hash = new StructuralHash();
 
     Visibility(TransactionSpec transaction) {
@@ -28,13 +29,16 @@ final class Visibility {
     }
 
     /** Equal for states of a member that no invariant of several members tells apart. */
-    Fingerprint of(ActorState actor) {
-        Fingerprint visible = actor.visible;
-        if (visible == null) {
-            visible = actor.member.byzantine() ? new Fingerprint(0, 0) : see(actor);
-            actor.visible = visible;
+    int of(ActorState actor) {
+        if (actor.visible == 0) {
+            Fingerprint view = actor.member.byzantine() ? new Fingerprint(0, 0) : see(actor);
+            actor.visible = 1 + views.add(view.high(), view.low());
         }
-        return visible;
+        return actor.visible;
+    }
+
+    boolean isVisible(Reaction reaction) {
+        return of(reaction.before()) != of(reaction.next());
     }
 
     private Fingerprint see(ActorState actor) {

@@ -4,101 +4,107 @@ import io.omerta.protocol.wire.Fingerprint;
 import java.util.Arrays;
 
 /**
- * Fingerprints of the states found so far, each with the state it was first found from: hash compaction (Wolper and Leroy, 1993) in an open-addressing table. With n states a state is
+ * Numbers fingerprints in the order in which they come: hash compaction (Wolper and Leroy, 1993). With n states a state is
  * overlooked with probability below n^2 / 2^129.
+ *
+ * <p>The open-addressing table has 32 bits of each fingerprint and its number; the whole of it is kept by number, where the
+ * recent ones, which a search meets again most, lie together.
  */
 final class VisitedStates {
-    /** Of a state in which the session can begin. */
-    static final int NO_PARENT = -1;
-
     /** Number of a state that is not there. */
     static final int ABSENT = -1;
 
-    private static final int SLOTS_AT_FIRST = 1 << 12;
+    private static final int BITS_AT_FIRST = 10;
+    private static final int STATES_MAX = 1 << 29;
+    private static final long TAG = -1L << Integer.SIZE;
+    private static final int PAGE_BITS = 12;
+    private static final int PAGE = 1 << PAGE_BITS;
 
-    /** Two words for each slot, so that looking one up touches one line of the cache; both 0 where a slot is free. */
-    private long[] keys = new long[2 * SLOTS_AT_FIRST];
+    /** 0 where a slot is free. Slots are in the order of the tags, so that growing reads and writes in sequence. */
+    private long[] slots = new long[1 << BITS_AT_FIRST];
 
-    private int[] numbers = new int[SLOTS_AT_FIRST];
-    private int[] parents = new int[SLOTS_AT_FIRST / 2];
+    private int shift = Long.SIZE - BITS_AT_FIRST;
+    private long[][] pages = new long[1][];
     private int size;
+
+    @SuppressWarnings("UnusedVariable") // keeps the compiler from leaving out the reads of prefetch
+    private long fetched;
 
     int size() {
         return size;
     }
 
-    /** Adds a state. False if it was known. Its number is {@link #size} before it. */
-    boolean add(Fingerprint fingerprint, int parent) {
-        return add(fingerprint.high(), fingerprint.low(), parent);
+    /** Reads where a fingerprint belongs. Several such reads in a row wait for memory together, not one after another. */
+    void prefetch(long high) {
+        fetched += slots[(int) (high >>> shift)];
     }
 
-    private boolean add(long high, long low, int parent) {
-        int slot = slot(high, key(low));
-        if (isTaken(slot)) {
-            return false;
+    /** The number of a state, which is {@link #size} before the call if the state is new. */
+    int add(long high, long low) {
+        int slot = slot(high, low);
+        if (slots[slot] != 0) {
+            return (int) slots[slot] - 1;
         }
-        if (size == parents.length) {
-            grow();
-            slot = slot(high, key(low));
+        int at = size & (PAGE - 1);
+        if (at == 0) {
+            addPage();
         }
-        put(slot, high, key(low), size);
-        parents[size] = parent;
+        long[] page = pages[size >>> PAGE_BITS];
+        page[2 * at] = high;
+        page[2 * at + 1] = low;
         size++;
-        return true;
-    }
-
-    boolean contains(Fingerprint fingerprint) {
-        return isTaken(slot(fingerprint.high(), key(fingerprint.low())));
+        slots[slot] = (high & TAG) | size;
+        if (2 * size > slots.length) {
+            grow();
+        }
+        return size - 1;
     }
 
     /** The number of a state, or {@link #ABSENT}. */
     int number(Fingerprint fingerprint) {
-        int slot = slot(fingerprint.high(), key(fingerprint.low()));
-        return isTaken(slot) ? numbers[slot] : ABSENT;
+        return (int) slots[slot(fingerprint.high(), fingerprint.low())] - 1;
     }
 
-    int parent(int state) {
-        return parents[state];
+    long high(int number) {
+        return pages[number >>> PAGE_BITS][2 * (number & (PAGE - 1))];
     }
 
-    /** The second word as it is kept: never 0, which marks a free slot. */
-    private static long key(long low) {
-        return low == 0 ? 1 : low;
-    }
-
-    private boolean isTaken(int slot) {
-        return keys[2 * slot + 1] != 0;
-    }
-
-    private void put(int slot, long high, long low, int number) {
-        keys[2 * slot] = high;
-        keys[2 * slot + 1] = low;
-        numbers[slot] = number;
+    long low(int number) {
+        return pages[number >>> PAGE_BITS][2 * (number & (PAGE - 1)) + 1];
     }
 
     /** The slot of a fingerprint, or the free one where it belongs. */
     private int slot(long high, long low) {
-        int mask = numbers.length - 1;
-        int slot = (int) low & mask;
-        while (isTaken(slot) && (keys[2 * slot + 1] != low || keys[2 * slot] != high)) {
-            slot = slot + 1 & mask;
-        }
-        return slot;
-    }
-
-    /** At most half of the slots are taken. */
-    private void grow() {
-        long[] oldKeys = keys;
-        int[] oldNumbers = numbers;
-        keys = new long[2 * oldKeys.length];
-        numbers = new int[2 * oldNumbers.length];
-        for (int slot = 0; slot < oldNumbers.length; slot++) {
-            long low = oldKeys[2 * slot + 1];
-            if (low != 0) {
-                long high = oldKeys[2 * slot];
-                put(slot(high, low), high, low, oldNumbers[slot]);
+        for (int slot = (int) (high >>> shift); ; slot = (slot + 1) & (slots.length - 1)) {
+            long entry = slots[slot];
+            int number = (int) entry - 1;
+            if (entry == 0 || (((entry ^ high) & TAG) == 0 && high(number) == high && low(number) == low)) {
+                return slot;
             }
         }
-        parents = Arrays.copyOf(parents, 2 * parents.length);
+    }
+
+    private void addPage() {
+        int page = size >>> PAGE_BITS;
+        if (page == pages.length) {
+            pages = Arrays.copyOf(pages, 2 * page);
+        }
+        pages[page] = new long[2 * PAGE];
+    }
+
+    private void grow() {
+        Moves.within(size, STATES_MAX, "states");
+        long[] old = slots;
+        slots = new long[2 * old.length];
+        shift--;
+        for (long entry : old) {
+            if (entry != 0) {
+                int slot = (int) (entry >>> shift);
+                while (slots[slot] != 0) {
+                    slot = (slot + 1) & (slots.length - 1);
+                }
+                slots[slot] = entry;
+            }
+        }
     }
 }

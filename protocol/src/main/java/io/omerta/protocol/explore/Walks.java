@@ -60,7 +60,7 @@ final class Walks {
     private Runs.Run walk(List<Successor> beginnings, Guide guide) {
         boolean byPriority = guide == Guide.PRIORITY;
         Successor beginning = beginnings.get(random.below(beginnings.size()));
-        coverage.step(beginning.next(), beginning);
+        coverage.step(beginning);
         List<Successor> steps = new ArrayList<>(List.of(beginning));
         List<Member> priorities = byPriority ? priorities(beginning.next()) : List.of();
         Violation violation = checks.check(beginning);
@@ -83,7 +83,7 @@ final class Walks {
             step.reactions().forEach(reaction -> taken.merge(reaction.number(), 1, Integer::sum));
             transitions++;
             depth = Math.max(depth, steps.size());
-            coverage.step(state, step);
+            coverage.step(step);
             steps.add(step);
             violation = checks.check(step);
         }

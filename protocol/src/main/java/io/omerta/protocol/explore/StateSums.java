@@ -1,0 +1,128 @@
+package io.omerta.protocol.explore;
+
+import io.omerta.protocol.wire.Fingerprint;
+import io.omerta.protocol.wire.StructuralHash;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fingerprint of a state as the sum of those of its parts, under everybody's own name. What a move adds to it is known
+ * without building the state that it leads to.
+ */
+final class StateSums {
+    private enum Part {
+        ACTOR,
+        LETTER,
+        ANSWER,
+        CALL,
+        FAULT
+    }
+
+    static final Fingerprint DROP = of(Part.FAULT, 0);
+    static final Fingerprint DUPLICATE = of(Part.FAULT, 1);
+    static final Fingerprint LIE = of(Part.FAULT, 2);
+    private static final Fingerprint CRASH = of(Part.FAULT, 3);
+    private static final Fingerprint[] CALLS =
+            IntStream.range(0, Long.SIZE).mapToObj(bit -> of(Part.CALL, bit)).toArray(Fingerprint[]::new);
+
+    private final Reactions reactions;
+    private final @Nullable TermHash terms;
+    private final boolean ordered;
+    private final StructuralHash hash = new StructuralHash();
+    private final PartWords actors = new PartWords();
+    private final PartWords letters = new PartWords();
+    private final PartWords answers = new PartWords();
+    private final PartWords changes = new PartWords();
+
+    /** @param terms by which parts are compared; null if each is equal to itself only */
+    StateSums(Reactions reactions, @Nullable TermHash terms, boolean ordered) {
+        this.reactions = reactions;
+        this.terms = terms;
+        this.ordered = ordered;
+    }
+
+    private static Fingerprint of(Part part, int number) {
+        StructuralHash hash = new StructuralHash().add(part.ordinal()).add(number);
+        return new Fingerprint(hash.high(), hash.low());
+    }
+
+    Fingerprint fingerprint(SystemState state) {
+        Sum sum = new Sum();
+        for (ActorState actor : state.actors) {
+            addActor(sum, actor, 1);
+        }
+        for (int i = 0; i < state.letters.length; i++) {
+            int letter = Flight.number(state.letters[i]);
+            if (ordered) {
+                Sum one = new Sum();
+                addLetter(one, letter, 1);
+                hash.clear().add(one.high).add(one.low).add(reactions.placeInChannel(state.letters, i));
+                sum.add(hash.high(), hash.low(), 1);
+            } else {
+                addLetter(sum, letter, Flight.copies(state.letters[i]));
+            }
+        }
+        for (Answer answer : state.answers) {
+            addAnswer(sum, answer);
+        }
+        addCalls(sum, state.called);
+        addBudget(sum, state);
+        return sum.fingerprint();
+    }
+
+    /** The faults that are left, and the clock. */
+    static void addBudget(Sum sum, SystemState state) {
+        sum.add(DROP, state.faults.drops());
+        sum.add(DUPLICATE, state.faults.duplicates());
+        sum.add(CRASH, state.faults.crashes());
+        sum.add(LIE, state.faults.lies());
+        if (state.due != null) {
+            state.due.addTo(sum, 1);
+        }
+    }
+
+    static void addCalls(Sum sum, long bits) {
+        for (long left = bits; left != 0; left &= left - 1) {
+            sum.add(CALLS[Long.numberOfTrailingZeros(left)], 1);
+        }
+    }
+
+    private void addActor(Sum sum, ActorState actor, int times) {
+        if (!actors.knows(actor.number)) {
+            actors.put(actor.number, terms == null ? of(Part.ACTOR, actor.number) : terms.of(actor, Naming.OWN));
+        }
+        actors.addTo(sum, actor.number, times);
+    }
+
+    void addLetter(Sum sum, int letter, int times) {
+        if (!letters.knows(letter)) {
+            letters.put(
+                    letter, terms == null ? of(Part.LETTER, letter) : terms.of(reactions.letter(letter), Naming.OWN));
+        }
+        letters.addTo(sum, letter, times);
+    }
+
+    void addAnswer(Sum sum, Answer answer) {
+        int number = answer.number();
+        if (!answers.knows(number)) {
+            answers.put(number, terms == null ? of(Part.ANSWER, number) : terms.of(answer, Naming.OWN));
+        }
+        answers.addTo(sum, number, 1);
+    }
+
+    /** What a member becomes and sends into a bag, less what it was. */
+    void addChange(Sum sum, Reaction reaction) {
+        if (!changes.knows(reaction.number())) {
+            changes.put(reaction.number(), change(reaction));
+        }
+        changes.addTo(sum, reaction.number(), 1);
+    }
+
+    private Fingerprint change(Reaction reaction) {
+        Sum change = new Sum();
+        addActor(change, reaction.before(), -1);
+        addActor(change, reaction.next(), 1);
+        reaction.sent().forEach(letter -> addLetter(change, letter.number(), 1));
+        return change.fingerprint();
+    }
+}
