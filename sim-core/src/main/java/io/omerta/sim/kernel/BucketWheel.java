@@ -1,31 +1,33 @@
 package io.omerta.sim.kernel;
 
 import java.util.Arrays;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
 /**
- * Time buckets with a small heap in front and an overflow heap behind (a ladder of three rungs, after Tang, Goh and
+ * Time buckets with the sorted events of one of them in front and an overflow heap behind (a ladder of three rungs, after Tang, Goh and
  * Thng, "Ladder queue", 2005).
  *
- * <p>Time is cut into ticks of 2^shift ns. Events of the current tick and before lie in the <i>near</i> heap, which is
- * small enough for the first-level cache; events of the next {@code buckets} ticks lie unsorted in a bucket each;
- * later ones lie in the <i>far</i> heap. A bucket is sorted only when time reaches it, by pouring it into the near heap,
- * so many events at one time cost a logarithm and never a scan. The tick width follows the measured density of events.
+ * <p>Time is cut into ticks of 2^shift ns. Events of the current tick and before are {@link NearEvents}, few enough for the
+ * first-level cache; events of the next {@code buckets} ticks lie unsorted in a bucket each; later ones lie in the
+ * <i>far</i> heap. A bucket is sorted only when time reaches it. The tick width follows the measured density of events.
  *
  * <p>Buckets are chains of fixed chunks in one pool, so that insertion and pouring touch memory in sequence.
  */
 final class BucketWheel implements EventQueue {
-    /** Words of a chunk, one cache line: entries without their times, which their cells know, and the next chunk. */
-    private static final int CHUNK = 8;
+    /** Words of a chunk, two cache lines: entries without their times, which their cells know, and the next chunk. */
+    private static final int CHUNK = 16;
 
     private static final int CHUNK_ENTRIES = CHUNK - 1;
     private static final int NEXT = CHUNK_ENTRIES;
     private static final int NO_CHUNK = -1;
-    /** Entries aimed at in a bucket: enough to spread the cost of moving on, few enough for a shallow near heap. */
+    private static final int BATCH = 128;
+    /** Entries aimed at in a bucket: enough to spread the cost of moving on, few enough to be sorted in the cache. */
     private static final int MIN_AIM = 16;
     /** When very many events are pending, fuller buckets keep the open chunk of each in the second-level cache. */
-    private static final int MAX_AIM = 64;
+    private static final int MAX_AIM = 512;
 
-    private static final int FULLEST_AT_ENTRIES = 1 << 20;
+    private static final int FULLEST_AT_ENTRIES = 1 << 21;
 
     private static final int MIN_BUCKETS = 1 << 10;
     private static final int MAX_BUCKETS = 1 << 18;
@@ -38,10 +40,10 @@ final class BucketWheel implements EventQueue {
     private static final double SQRT_2 = Math.sqrt(2);
 
     private final EventCells cells;
-    private final FourAryHeap near;
+    private final NearEvents near;
     private final FourAryHeap far;
-    /** Times of the chunk being poured. */
-    private final long[] times = new long[CHUNK_ENTRIES];
+    /** Times of entries that are inserted again, read together so that their cache misses overlap. */
+    private final long[] times = new long[BATCH];
 
     private int shift = 20;
     private int buckets = MIN_BUCKETS;
@@ -52,7 +54,7 @@ final class BucketWheel implements EventQueue {
     private int usedChunks;
     private int freeChunk = NO_CHUNK;
 
-    /** Entries of this tick and before are in the near heap. */
+    /** Entries of this tick and before are near. */
     private long currentTick;
     /** First time that is not near: (currentTick + 1) << shift. */
     private long nearEnd = 1L << 20;
@@ -66,7 +68,7 @@ final class BucketWheel implements EventQueue {
 
     BucketWheel(EventCells cells, int initialCapacity) {
         this.cells = cells;
-        this.near = new FourAryHeap(cells, 256);
+        this.near = new NearEvents(cells);
         this.far = new FourAryHeap(cells, Math.min(initialCapacity, 1024));
         Arrays.fill(head, NO_CHUNK);
     }
@@ -150,10 +152,10 @@ final class BucketWheel implements EventQueue {
         return near.removeFirst();
     }
 
-    /** Moves time on to the next tick that holds anything and pours that tick into the near heap. */
+    /** Moves time on to the next tick that holds anything and makes its events the near ones. */
     private void advance() {
         while (near.size() == 0 && inBuckets + far.size() > 0) {
-            if (operationsSinceTuning > 4L * buckets && poured >= MIN_POURED) {
+            if (operationsSinceTuning > Math.max(4L * buckets, size() / 4) && poured >= MIN_POURED) {
                 tune();
                 continue;
             }
@@ -205,20 +207,17 @@ final class BucketWheel implements EventQueue {
         int entries = count[bucket];
         int within = (entries - 1) % CHUNK_ENTRIES + 1;
         int chunk = head[bucket];
-        while (chunk != NO_CHUNK) {
-            int at = chunk * CHUNK;
-            // All cells are read before any is compared: then the cache misses, most of the cost, overlap.
-            for (int i = 0; i < within; i++) {
-                times[i] = cells.time(EventQueue.slot(chunks[at + i]));
-            }
-            for (int i = 0; i < within; i++) {
-                near.insert(times[i], chunks[at + i]);
-            }
-            int next = (int) chunks[at + NEXT];
+        // The newest chunk is the first of the chain; in the order of their coming, those of one source are sorted
+        // already.
+        long[] room = near.room(entries);
+        for (int left = entries; chunk != NO_CHUNK; within = CHUNK_ENTRIES) {
+            int next = (int) chunks[chunk * CHUNK + NEXT];
+            left -= within;
+            System.arraycopy(chunks, chunk * CHUNK, room, left, within);
             giveBackChunk(chunk);
             chunk = next;
-            within = CHUNK_ENTRIES;
         }
+        near.sort(entries);
         head[bucket] = NO_CHUNK;
         count[bucket] = 0;
         occupied[bucket >> 6] &= ~(1L << (bucket & 63));
@@ -249,13 +248,13 @@ final class BucketWheel implements EventQueue {
         }
     }
 
+    /** Only when nothing is near. */
     private void rebuild(int newShift, int newBuckets) {
         long now = nearEnd - 1;
-        FourAryHeap all = new FourAryHeap(cells, size());
-        near.drainTo(all::insert);
-        far.drainTo(all::insert);
+        LongStream.Builder gathered = LongStream.builder();
+        far.drainTo((time, entry) -> gathered.add(entry));
         for (int bucket = 0; bucket < buckets; bucket++) {
-            forEachInBucket(bucket, all::insert);
+            forEachInBucket(bucket, gathered);
         }
         shift = newShift;
         if (newBuckets != buckets) {
@@ -271,15 +270,26 @@ final class BucketWheel implements EventQueue {
         freeChunk = NO_CHUNK;
         inBuckets = 0;
         moveTo(now >>> newShift);
-        all.drainTo(this::insert);
+        insertAll(gathered.build().toArray());
     }
 
-    private void forEachInBucket(int bucket, FourAryHeap.EntryConsumer consumer) {
+    private void insertAll(long[] entries) {
+        for (int from = 0; from < entries.length; from += BATCH) {
+            int size = Math.min(BATCH, entries.length - from);
+            for (int i = 0; i < size; i++) {
+                times[i] = cells.time(EventQueue.slot(entries[from + i]));
+            }
+            for (int i = 0; i < size; i++) {
+                insert(times[i], entries[from + i]);
+            }
+        }
+    }
+
+    private void forEachInBucket(int bucket, LongConsumer consumer) {
         int within = count[bucket] == 0 ? 0 : (count[bucket] - 1) % CHUNK_ENTRIES + 1;
         for (int chunk = head[bucket]; chunk != NO_CHUNK; chunk = (int) chunks[chunk * CHUNK + NEXT]) {
             for (int i = 0; i < within; i++) {
-                long entry = chunks[chunk * CHUNK + i];
-                consumer.accept(cells.time(EventQueue.slot(entry)), entry);
+                consumer.accept(chunks[chunk * CHUNK + i]);
             }
             within = CHUNK_ENTRIES;
         }
@@ -289,13 +299,13 @@ final class BucketWheel implements EventQueue {
     public void removeCancelled() {
         near.removeCancelled();
         far.removeCancelled();
-        FourAryHeap kept = new FourAryHeap(cells, inBuckets);
+        LongStream.Builder kept = LongStream.builder();
         for (int bucket = 0; bucket < buckets; bucket++) {
-            forEachInBucket(bucket, (time, entry) -> {
+            forEachInBucket(bucket, entry -> {
                 if (cells.isCancelled(EventQueue.slot(entry))) {
                     cells.free(EventQueue.slot(entry));
                 } else {
-                    kept.insert(time, entry);
+                    kept.add(entry);
                 }
             });
         }
@@ -305,6 +315,6 @@ final class BucketWheel implements EventQueue {
         usedChunks = 0;
         freeChunk = NO_CHUNK;
         inBuckets = 0;
-        kept.drainTo(this::insert);
+        insertAll(kept.build().toArray());
     }
 }

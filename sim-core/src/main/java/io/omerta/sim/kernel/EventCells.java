@@ -30,19 +30,24 @@ final class EventCells {
     static final long MAX_COUNTER = (1L << 48) - 1;
 
     private long[] words = new long[BASE + 64 * CELL];
-    private int[] free = new int[64];
+
+    /** The handles that free cells will have: whoever takes one only writes to it, and does not wait for memory. */
+    private long[] free = new long[64];
+
     private int freeCount;
     private int used;
     private @Nullable Object @Nullable [] bodies;
 
-    int allocate(
+    /** Fills a cell and gives its handle, whose lower half is the slot. */
+    long allocate(
             long time, int source, long counter, int type, int target, long a, long b, long c, @Nullable Object body) {
-        int slot = freeCount > 0 ? free[--freeCount] : grownSlot();
+        long handle = freeCount > 0 ? free[--freeCount] : grownSlot();
+        int slot = (int) handle;
         long[] w = words;
         int at = BASE + slot * CELL;
         w[at + TIME] = time;
         w[at + COUNTER_AND_TYPE] = counter << 16 | type;
-        w[at + TARGET_AND_GENERATION] = (long) target << 32 | w[at + TARGET_AND_GENERATION] & 0xffff_ffffL;
+        w[at + TARGET_AND_GENERATION] = (long) target << 32 | handle >>> 32;
         w[at + A] = a;
         w[at + B] = b;
         w[at + C] = c;
@@ -50,7 +55,7 @@ final class EventCells {
         if (body != null) {
             setBody(slot, body);
         }
-        return slot;
+        return handle;
     }
 
     private int grownSlot() {
@@ -86,7 +91,7 @@ final class EventCells {
         if (freeCount == free.length) {
             free = Arrays.copyOf(free, free.length * 2);
         }
-        free[freeCount++] = slot;
+        free[freeCount++] = handle(slot);
     }
 
     void markCancelled(int slot) {
@@ -119,6 +124,12 @@ final class EventCells {
 
     long time(int slot) {
         return words[BASE + slot * CELL + TIME];
+    }
+
+    /** As {@link #time}, but brings the whole cell into the cache: an array need not begin where a line does. */
+    long fetchTime(int slot) {
+        int at = BASE + slot * CELL;
+        return words[at + TIME] | words[at + SOURCE] >>> 63; // no source is negative
     }
 
     long counter(int slot) {
@@ -157,9 +168,12 @@ final class EventCells {
 
     /** Slots of the pending events of a type, ordered by (source, counter). */
     int[] pendingOfType(int type) {
+        if (freeCount == used) {
+            return new int[0];
+        }
         BitSet freed = new BitSet(used);
         for (int i = 0; i < freeCount; i++) {
-            freed.set(free[i]);
+            freed.set((int) free[i]);
         }
         return IntStream.range(0, used)
                 .filter(slot -> !freed.get(slot) && type(slot) == type)

@@ -77,9 +77,9 @@ public final class PrimitiveKernel implements EventKernel {
             throw new IllegalStateException("an event was scheduled while pending events were being visited");
         }
         long counter = nextCounter(source);
-        int slot = cells.allocate(timeNanos, source, counter, type, target, a, b, c, body);
-        queue.insert(timeNanos, EventQueue.entry(source, slot));
-        return cells.handle(slot);
+        long handle = cells.allocate(timeNanos, source, counter, type, target, a, b, c, body);
+        queue.insert(timeNanos, EventQueue.entry(source, (int) handle));
+        return handle;
     }
 
     private long nextCounter(int source) {

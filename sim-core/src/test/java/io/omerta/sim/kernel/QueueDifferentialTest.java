@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -47,6 +48,24 @@ final class QueueDifferentialTest {
     @EnumSource(Gap.class)
     void heapAndWheelExecuteAMillionEventsInOneOrder(Gap gap) {
         assertEquals(checksum(QueueKind.HEAP, gap), checksum(QueueKind.WHEEL, gap));
+    }
+
+    /** Full buckets whose events differ in their times by nanoseconds, in their sources only, or in nothing but their turn. */
+    @Test
+    void heapAndWheelOrderCrowdsAlike() {
+        assertEquals(crowds(QueueKind.HEAP), crowds(QueueKind.WHEEL));
+    }
+
+    private static String crowds(QueueKind kind) {
+        EventKernel kernel = new PrimitiveKernel(kind);
+        RandomStream random = new RandomStreams(7).stream("crowds");
+        int type = kernel.eventType("crowd", (target, source, a, b, c, body) -> {});
+        for (int i = 0; i < 100_000; i++) {
+            long at = (1 + random.nextInt(4)) * VirtualTime.SECOND + random.nextInt(1 << random.nextInt(20));
+            kernel.schedule(at, random.nextInt(1 << random.nextInt(16)), type, 0, i, 0, 0, null);
+        }
+        kernel.runUntil(EventKernel.MAX_TIME_NANOS);
+        return kernel.trace().sha256();
     }
 
     private static String checksum(QueueKind kind, Gap gap) {

@@ -73,7 +73,7 @@ final class Links {
 
     /** From the first bit sent to the last one received, without propagation: the slower link decides. */
     long transmissionNanos(int from, int to, int sizeBytes) {
-        return nanos(sizeBytes, Math.max(uploadNanosPerByte[from], downloadNanosPerByte[to]));
+        return sizeBytes == 0 ? 0 : nanos(sizeBytes, Math.max(uploadNanosPerByte[from], downloadNanosPerByte[to]));
     }
 
     /**

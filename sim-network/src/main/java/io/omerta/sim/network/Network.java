@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,13 +36,11 @@ public final class Network {
     private final NodeStates states;
     private final Links links;
 
-    private final int[] region;
-    private final long[] addedDelayNanos;
-    private final double[] loss;
+    private final boolean randomLoss;
     private final boolean lossy;
-    private final RandomStream[] delayStreams;
-    private final RandomStream[] lossStreams;
-    private final RandomStream[] faultStreams;
+    private final NodeStreams delayStreams;
+    private final NodeStreams lossStreams;
+    private final NodeStreams faultStreams;
     private final TreeMap<Long, PathOverride> overrides = new TreeMap<>();
 
     /** Delays that still hold, by path. */
@@ -86,19 +85,12 @@ public final class Network {
         this.conditions = new Conditions(nodes);
         this.states = new NodeStates(kernel, conditions, nodes, options.heldLimit(), this::heldMessageDropped);
         this.links = new Links(population, options.contention(), options.queueLimitNanos());
-        this.region = new int[nodes];
-        this.addedDelayNanos = new long[nodes];
-        this.loss = new double[nodes];
-        for (int node = 0; node < nodes; node++) {
-            region[node] = population.regionOf(node);
-            addedDelayNanos[node] = population.addedDelayNanos(node);
-            loss[node] = options.randomLoss() ? population.loss(node) : 0;
-        }
-        this.delayStreams = streams.streams("network.delay", nodes);
-        this.lossStreams = streams.streams("network.loss", nodes);
-        this.faultStreams = streams.streams("network.fault", nodes);
+        this.randomLoss = options.randomLoss();
+        this.delayStreams = new NodeStreams(streams, "network.delay", nodes);
+        this.lossStreams = new NodeStreams(streams, "network.loss", nodes);
+        this.faultStreams = new NodeStreams(streams, "network.fault", nodes);
         options.overrides().forEach(this::override);
-        this.lossy = Arrays.stream(loss).anyMatch(p -> p > 0)
+        this.lossy = (randomLoss && IntStream.range(0, nodes).anyMatch(node -> population.loss(node) > 0))
                 || overrides.values().stream().anyMatch(override -> override.lossProbability() > 0);
     }
 
@@ -127,7 +119,7 @@ public final class Network {
     }
 
     public int nodes() {
-        return region.length;
+        return population.nodes();
     }
 
     public EventKernel kernel() {
@@ -236,8 +228,8 @@ public final class Network {
         if (!conditions.clear(from, to)) {
             return sendInTrouble(k, from, to, sizeBytes, payload, body, readyAt);
         }
-        long propagationNanos = drawPropagation(from, to, delayStreams[from]);
-        boolean lost = lossy && lossStreams[from].nextBernoulli(Math.max(loss[from], loss[to]));
+        long propagationNanos = drawPropagation(from, to, delayStreams.of(from));
+        boolean lost = lossy && lossStreams.of(from).nextBernoulli(accessLoss(from, to));
         long start = links.takeUplink(from, readyAt, sizeBytes);
         if (start == Links.FULL) {
             return drop(k, to, from, payload, sizeBytes, DropReason.QUEUE_FULL);
@@ -250,7 +242,9 @@ public final class Network {
     }
 
     private long drawPropagation(int from, int to, RandomStream stream) {
-        long drawn = delays.sampleNanos(region[from], region[to], stream) + addedDelayNanos[from] + addedDelayNanos[to];
+        long drawn = delays.sampleNanos(population.regionOf(from), population.regionOf(to), stream)
+                + population.addedDelayNanos(from)
+                + population.addedDelayNanos(to);
         return holdNanos == 0 ? drawn : held(from, to, drawn);
     }
 
@@ -279,9 +273,9 @@ public final class Network {
             return drop(k, to, from, payload, sizeBytes, DropReason.SENDER_DOWN);
         }
         PathOverride override = overrides.get(pathKey(from, to));
-        long propagationNanos = propagation(override, from, to, delayStreams[from]);
-        boolean lost = lossy && lossStreams[from].nextBernoulli(lossProbability(override, from, to));
-        conditions.decide(from, to, faultStreams[from], fate);
+        long propagationNanos = propagation(override, from, to, delayStreams.of(from));
+        boolean lost = lossy && lossStreams.of(from).nextBernoulli(lossProbability(override, from, to));
+        conditions.decide(from, to, faultStreams.of(from), fate);
         long start = links.takeUplink(from, readyAt + conditions.processingDelayNanos(from), sizeBytes);
         if (start == Links.FULL) {
             return drop(k, to, from, payload, sizeBytes, DropReason.QUEUE_FULL);
@@ -296,7 +290,7 @@ public final class Network {
         launch(k, from, to, size, payload, body, start, propagationNanos + fate.extraDelayNanos());
         if (fate.duplicated()) {
             // Copied beyond the uplink, so it leaves with the original.
-            long copyNanos = propagation(override, from, to, faultStreams[from]) + fate.copyExtraDelayNanos();
+            long copyNanos = propagation(override, from, to, faultStreams.of(from)) + fate.copyExtraDelayNanos();
             k.traffic.countDuplicate();
             launch(k, from, to, size, payload, k.handler.copied(body), start, copyNanos);
         }
@@ -311,7 +305,11 @@ public final class Network {
     private double lossProbability(@Nullable PathOverride override, int from, int to) {
         return override != null && !Double.isNaN(override.lossProbability())
                 ? override.lossProbability()
-                : Math.max(loss[from], loss[to]);
+                : accessLoss(from, to);
+    }
+
+    private double accessLoss(int from, int to) {
+        return randomLoss ? Math.max(population.loss(from), population.loss(to)) : 0;
     }
 
     private void launch(

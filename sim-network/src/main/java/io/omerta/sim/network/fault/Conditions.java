@@ -13,6 +13,9 @@ public final class Conditions {
     /** Number of conditions that touch a node. */
     private final int[] troubles;
 
+    /** Their sum: while it is 0, no message has to look its nodes up. */
+    private long troublesOfAll;
+
     private final List<ActivePartition> partitions = new ArrayList<>();
     private final List<Spell> spells = new ArrayList<>();
 
@@ -89,17 +92,19 @@ public final class Conditions {
 
     /** Whether nothing at all is wrong with either node. */
     public boolean clear(int from, int to) {
-        return (troubles[from] | troubles[to]) == 0;
+        return troublesOfAll == 0 || (troubles[from] | troubles[to]) == 0;
     }
 
     /** Marks a node as touched by one more condition, so that {@link #clear} no longer holds for it. */
     public void trouble(int node) {
         troubles[node]++;
+        troublesOfAll++;
     }
 
     /** One condition of the node is over. */
     public void relieve(int node) {
         troubles[node]--;
+        troublesOfAll--;
     }
 
     /** Decides the fate of one message, with draws from the stream of its sender. */
@@ -168,14 +173,18 @@ public final class Conditions {
     void begin(ActivePartition partition) {
         partitions.add(partition);
         for (int node = 0; node < troubles.length; node++) {
-            troubles[node] += partition.holds(node) ? 1 : 0;
+            if (partition.holds(node)) {
+                trouble(node);
+            }
         }
     }
 
     void end(ActivePartition partition) {
         partitions.remove(partition);
         for (int node = 0; node < troubles.length; node++) {
-            troubles[node] -= partition.holds(node) ? 1 : 0;
+            if (partition.holds(node)) {
+                relieve(node);
+            }
         }
     }
 

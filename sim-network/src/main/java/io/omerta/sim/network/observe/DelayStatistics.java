@@ -3,6 +3,8 @@ package io.omerta.sim.network.observe;
 import io.omerta.sim.network.NetworkObserver;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.region.Region;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
@@ -18,25 +20,31 @@ public final class DelayStatistics implements NetworkObserver, Serializable {
     /** Beyond this, as between measured hosts, all pairs are taken together: nobody looks at a thousand boxes. */
     private static final int MOST_REGIONS = 30;
 
+    /** Deliveries that are entered together, so that the cache misses of looking up their nodes overlap. */
+    private static final int BATCH = 1024;
+
     private final List<String> regionKeys;
-    private final int[] regionOf;
     private final int regions;
+
+    /** Null in a copy that is kept or was read, which observes nothing. */
+    private final transient @Nullable NodePopulation population;
 
     // By pair, from x regions + to; null where nothing arrived.
     private final @Nullable DelayDistribution[] pairs;
     // By kind.
     private @Nullable DelayDistribution[] kinds = new DelayDistribution[8];
 
+    /** Deliveries that are not in the distributions yet, three words each. */
+    private final transient long[] waiting;
+
+    private transient int waitingWords;
+
     public DelayStatistics(NodePopulation population) {
         List<String> keys =
                 population.preset().regions().stream().map(Region::key).toList();
-        regionOf = new int[population.nodes()];
-        if (keys.size() > MOST_REGIONS) {
-            regionKeys = List.of("anywhere");
-        } else {
-            regionKeys = keys;
-            Arrays.setAll(regionOf, population::regionOf);
-        }
+        this.population = population;
+        waiting = new long[3 * BATCH];
+        regionKeys = keys.size() > MOST_REGIONS ? List.of("anywhere") : keys;
         regions = regionKeys.size();
         pairs = new DelayDistribution[regions * regions];
     }
@@ -44,13 +52,15 @@ public final class DelayStatistics implements NetworkObserver, Serializable {
     private DelayStatistics(DelayStatistics other) {
         regionKeys = other.regionKeys;
         regions = other.regions;
-        regionOf = other.regionOf;
+        population = null;
+        waiting = new long[0];
         pairs = packed(other.pairs);
         kinds = packed(other.kinds);
     }
 
     /** The same for as long as a study lasts: thousands of replications are to fit in memory. */
     DelayStatistics packed() {
+        enterWaiting();
         return new DelayStatistics(this);
     }
 
@@ -65,8 +75,33 @@ public final class DelayStatistics implements NetworkObserver, Serializable {
 
     @Override
     public void onDelivered(long timeNanos, int kind, int from, int to, int sizeBytes, long delayNanos) {
-        ofPair(regionOf[from] * regions + regionOf[to]).record(delayNanos);
-        ofKnownKind(kind).record(delayNanos);
+        waiting[waitingWords++] = (long) from << Integer.SIZE | to;
+        waiting[waitingWords++] = kind;
+        waiting[waitingWords++] = delayNanos;
+        if (waitingWords == waiting.length) {
+            enterWaiting();
+        }
+    }
+
+    private void enterWaiting() {
+        if (population == null) {
+            return;
+        }
+        for (int at = 0; at < waitingWords; at += 3) {
+            int pair = population.regionOf((int) (waiting[at] >>> Integer.SIZE)) * regions
+                    + population.regionOf((int) waiting[at]);
+            waiting[at] = regions == 1 ? 0 : pair;
+        }
+        for (int at = 0; at < waitingWords; at += 3) {
+            ofPair((int) waiting[at]).record(waiting[at + 2]);
+            ofKnownKind((int) waiting[at + 1]).record(waiting[at + 2]);
+        }
+        waitingWords = 0;
+    }
+
+    private void writeObject(ObjectOutputStream out) throws IOException {
+        enterWaiting();
+        out.defaultWriteObject();
     }
 
     private DelayDistribution ofPair(int pair) {
@@ -97,16 +132,19 @@ public final class DelayStatistics implements NetworkObserver, Serializable {
 
     /** Delays from one region to another, by index; empty if nothing arrived. */
     public DelayDistribution between(int fromRegion, int toRegion) {
+        enterWaiting();
         return orEmpty(pairs[fromRegion * regions + toRegion]);
     }
 
     /** Delays of one kind of message; empty if nothing arrived. */
     public DelayDistribution ofKind(int kind) {
+        enterWaiting();
         return orEmpty(kind < kinds.length ? kinds[kind] : null);
     }
 
     /** All delays. */
     public DelayDistribution all() {
+        enterWaiting();
         DelayDistribution all = new DelayDistribution();
         for (DelayDistribution pair : pairs) {
             if (pair != null) {
@@ -130,6 +168,7 @@ public final class DelayStatistics implements NetworkObserver, Serializable {
             throw new IllegalArgumentException("delays between " + String.join(", ", other.regionKeys)
                     + " cannot be added to delays between " + String.join(", ", regionKeys));
         }
+        other.enterWaiting();
         for (int pair = 0; pair < pairs.length; pair++) {
             DelayDistribution theirs = other.pairs[pair];
             if (theirs != null) {

@@ -12,6 +12,9 @@ final class OutboundLinks {
     private final int[] counts;
     private final int[] degrees;
 
+    /** For each node a bit for every partner that it ever had, by number modulo 64: most strangers are known by this. */
+    private final long[] partners;
+
     /** @param places most links that each node may open */
     OutboundLinks(int[] places) {
         offsets = new int[places.length + 1];
@@ -23,12 +26,14 @@ final class OutboundLinks {
         targets = new int[offsets[places.length]];
         counts = new int[places.length];
         degrees = new int[places.length];
+        partners = new long[places.length];
     }
 
     void open(int from, int to) {
         targets[offsets[from] + counts[from]++] = to;
         degrees[from]++;
         degrees[to]++;
+        notePartners(from, to);
     }
 
     /** Number of links the node has opened. */
@@ -46,11 +51,12 @@ final class OutboundLinks {
         int place = offsets[from] + i;
         degrees[targets[place]]--;
         degrees[to]++;
+        notePartners(from, to);
         targets[place] = to;
     }
 
     boolean linked(int a, int b) {
-        return hasOpened(a, b) || hasOpened(b, a);
+        return (partners[a] >>> b & 1) != 0 && (hasOpened(a, b) || hasOpened(b, a));
     }
 
     /** The overlay of all links, made in ascending order of the nodes that opened them. */
@@ -73,5 +79,10 @@ final class OutboundLinks {
             }
         }
         return false;
+    }
+
+    private void notePartners(int a, int b) {
+        partners[a] |= 1L << b;
+        partners[b] |= 1L << a;
     }
 }

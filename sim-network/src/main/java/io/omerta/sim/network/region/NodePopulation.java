@@ -17,8 +17,8 @@ public final class NodePopulation {
     public static final int MOST_NODES = 2_000_000;
 
     private final NetworkPreset preset;
-    private final int[] regions;
-    private final int[] accessTypes;
+    private final SmallNumbers regions;
+    private final SmallNumbers accessTypes;
 
     // By region x access types + access type: rates after the access type's precedence over the region's.
     private final long[] uploadBitsPerSecond;
@@ -32,11 +32,15 @@ public final class NodePopulation {
     private final Map<String, BitSet> groups;
 
     private NodePopulation(NetworkPreset preset, int[] regions, int[] accessTypes, NodeIds ids) {
-        this(preset, regions, accessTypes, ids, new LinkedHashMap<>());
+        this(preset, new SmallNumbers(regions), new SmallNumbers(accessTypes), ids, new LinkedHashMap<>());
     }
 
     private NodePopulation(
-            NetworkPreset preset, int[] regions, int[] accessTypes, NodeIds ids, Map<String, BitSet> groups) {
+            NetworkPreset preset,
+            SmallNumbers regions,
+            SmallNumbers accessTypes,
+            NodeIds ids,
+            Map<String, BitSet> groups) {
         this.groups = groups;
         this.preset = preset;
         this.regions = regions;
@@ -61,7 +65,7 @@ public final class NodePopulation {
         loss = preset.accessTypes().stream()
                 .mapToDouble(AccessType::lossProbability)
                 .toArray();
-        for (int node = 0; node < regions.length; node++) {
+        for (int node = 0; node < regions.size(); node++) {
             requireRates(node);
         }
     }
@@ -151,7 +155,7 @@ public final class NodePopulation {
 
     /** Number of nodes. */
     public int nodes() {
-        return regions.length;
+        return regions.size();
     }
 
     /** The preset whose regions and access types the indices mean. */
@@ -160,11 +164,11 @@ public final class NodePopulation {
     }
 
     public int regionOf(int node) {
-        return regions[node];
+        return regions.get(node);
     }
 
     public int accessOf(int node) {
-        return accessTypes[node];
+        return accessTypes.get(node);
     }
 
     /** Rate of the node's uplink: its access type's, or else its region's. */
@@ -179,12 +183,12 @@ public final class NodePopulation {
 
     /** One-way delay that the node's access adds to a path, nanoseconds. */
     public long addedDelayNanos(int node) {
-        return addedDelayNanos[accessTypes[node]];
+        return addedDelayNanos[accessTypes.get(node)];
     }
 
     /** Probability in [0, 1] that the node's end of a path loses a message. */
     public double loss(int node) {
-        return loss[accessTypes[node]];
+        return loss[accessTypes.get(node)];
     }
 
     public String id(int node) {
@@ -197,15 +201,15 @@ public final class NodePopulation {
     }
 
     private int kind(int node) {
-        return regions[node] * preset.accessTypes().size() + accessTypes[node];
+        return regions.get(node) * preset.accessTypes().size() + accessTypes.get(node);
     }
 
     private void requireRates(int node) {
         if (uploadBitsPerSecond(node) <= 0 || downloadBitsPerSecond(node) <= 0) {
             throw new IllegalArgumentException("node '" + id(node) + "' has no "
                     + (uploadBitsPerSecond(node) <= 0 ? "upload" : "download") + " rate: neither access type '"
-                    + preset.accessTypes().get(accessTypes[node]).key() + "' nor region '"
-                    + preset.regions().get(regions[node]).key() + "' of preset '" + preset.name()
+                    + preset.accessTypes().get(accessTypes.get(node)).key() + "' nor region '"
+                    + preset.regions().get(regions.get(node)).key() + "' of preset '" + preset.name()
                     + "' gives one; give it in bits per second to either");
         }
     }

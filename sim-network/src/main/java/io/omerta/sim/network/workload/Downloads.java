@@ -1,6 +1,8 @@
 package io.omerta.sim.network.workload;
 
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.stream.IntStream;
 
 /**
  * What each node has asked for and not received yet: the block, the holder that it asked, and the first other node that
@@ -9,87 +11,146 @@ import java.util.Arrays;
 final class Downloads {
     static final int NOBODY = -1;
 
-    /** An entry is a block, its holder, and the other announcer. */
-    private static final int FIELDS = 3;
+    // The fields of an entry.
+    private static final int BLOCK = 0;
+    private static final int HOLDER = 1;
+    private static final int OTHER = 2;
+    private static final int NEXT = 3;
+    private static final int FIELDS = 4;
 
-    private static final int[] NONE = {};
+    private static final int NONE = -1;
 
-    private final int[][] entries;
-    private final int[] used;
+    /** The first entry of each node, where one look finds it; after those, the entries that are chained to them. */
+    private int[] entries;
+
+    private int used;
+    private int free = NONE;
+
+    /** The block of the highest number that was asked for, which nearly all announcements are of. */
+    private int newest = NONE;
+
+    /** Nodes that wait for the newest block and know another announcer: further announcements tell them nothing. */
+    private final BitSet provided = new BitSet();
 
     Downloads(int nodes) {
-        entries = new int[nodes][];
+        used = FIELDS * nodes;
+        entries = new int[used];
         Arrays.fill(entries, NONE);
-        used = new int[nodes];
     }
 
     void begin(int node, int block, int holder) {
-        if (used[node] == entries[node].length) {
-            entries[node] = Arrays.copyOf(entries[node], Math.max(2 * FIELDS, 2 * used[node]));
+        if (block > newest) {
+            newest = block;
+            provided.clear();
         }
-        int at = used[node];
-        entries[node][at] = block;
-        entries[node][at + 1] = holder;
-        entries[node][at + 2] = NOBODY;
-        used[node] += FIELDS;
+        int at = FIELDS * node;
+        if (entries[at + BLOCK] != NONE) {
+            int last = at;
+            while (entries[last + NEXT] != NONE) {
+                last = entries[last + NEXT];
+            }
+            at = takeEntry();
+            entries[last + NEXT] = at;
+        }
+        entries[at + BLOCK] = block;
+        entries[at + HOLDER] = holder;
+        entries[at + OTHER] = NOBODY;
+        entries[at + NEXT] = NONE;
+    }
+
+    private int takeEntry() {
+        if (free != NONE) {
+            int at = free;
+            free = entries[at + NEXT];
+            return at;
+        }
+        if (used == entries.length) {
+            entries = Arrays.copyOf(entries, 2 * used);
+        }
+        used += FIELDS;
+        return used - FIELDS;
     }
 
     /** Whom the node asked for the block, or {@link #NOBODY}. */
     int holder(int node, int block) {
         int at = find(node, block);
-        return at < 0 ? NOBODY : entries[node][at + 1];
+        return at == NONE ? NOBODY : entries[at + HOLDER];
     }
 
     /** The node learns that another one has the block; false if it does not wait for it. */
     boolean announced(int node, int block, int other) {
+        if (block == newest && provided.get(node)) {
+            return true;
+        }
         int at = find(node, block);
-        if (at < 0) {
-            return false;
+        if (at != NONE && entries[at + OTHER] == NOBODY && entries[at + HOLDER] != other) {
+            entries[at + OTHER] = other;
+            if (block == newest) {
+                provided.set(node);
+            }
         }
-        int[] list = entries[node];
-        if (list[at + 2] == NOBODY && list[at + 1] != other) {
-            list[at + 2] = other;
-        }
-        return true;
+        return at != NONE;
     }
 
     /** The node waits no longer, if it did; gives the other node that announced the block, or {@link #NOBODY}. */
     int end(int node, int block) {
         int at = find(node, block);
-        if (at < 0) {
+        if (at == NONE) {
             return NOBODY;
         }
-        int[] list = entries[node];
-        int other = list[at + 2];
-        used[node] -= FIELDS;
-        System.arraycopy(list, at + FIELDS, list, at, used[node] - at);
+        if (block == newest) {
+            provided.clear(node);
+        }
+        int other = entries[at + OTHER];
+        remove(FIELDS * node, at);
         return other;
+    }
+
+    private void remove(int first, int at) {
+        int next = entries[at + NEXT];
+        if (at != first) {
+            int before = first;
+            while (entries[before + NEXT] != at) {
+                before = entries[before + NEXT];
+            }
+            entries[before + NEXT] = next;
+            giveBack(at);
+        } else if (next != NONE) {
+            System.arraycopy(entries, next, entries, first, FIELDS);
+            giveBack(next);
+        } else {
+            entries[first + BLOCK] = NONE;
+        }
+    }
+
+    private void giveBack(int at) {
+        entries[at + NEXT] = free;
+        free = at;
     }
 
     /** The blocks that the node waits for from one holder, in the order in which it asked. */
     int[] blocksFrom(int node, int holder) {
-        int[] blocks = new int[used[node] / FIELDS];
-        int n = 0;
-        for (int at = 0; at < used[node]; at += FIELDS) {
-            if (entries[node][at + 1] == holder) {
-                blocks[n++] = entries[node][at];
+        IntStream.Builder blocks = IntStream.builder();
+        for (int at = FIELDS * node; at != NONE; at = entries[at + NEXT]) {
+            if (entries[at + BLOCK] != NONE && entries[at + HOLDER] == holder) {
+                blocks.add(entries[at + BLOCK]);
             }
         }
-        return Arrays.copyOf(blocks, n);
+        return blocks.build().toArray();
     }
 
     /** The node waits for nothing any more. */
     void clear(int node) {
-        used[node] = 0;
+        while (entries[FIELDS * node + BLOCK] != NONE) {
+            end(node, entries[FIELDS * node + BLOCK]);
+        }
     }
 
     private int find(int node, int block) {
-        int[] list = entries[node];
-        for (int at = 0; at < used[node]; at += FIELDS) {
-            if (list[at] == block) {
-                return at;
-            }
+        int at = FIELDS * node;
+        while (at != NONE && entries[at + BLOCK] != block) {
+            at = entries[at + NEXT];
         }
-        return -1;
+        return at;
     }
 }

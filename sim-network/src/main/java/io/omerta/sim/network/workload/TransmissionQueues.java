@@ -2,19 +2,21 @@ package io.omerta.sim.network.workload;
 
 import java.util.Arrays;
 
-/** For each node, the requests that wait for its one transmission at a time: rings of packed words, made when needed. */
+/** For each node, the requests that wait for its one transmission at a time: chains of packed words in one pool. */
 final class TransmissionQueues {
-    private static final long[] NONE = {};
+    private static final int NO_CELL = 0;
 
-    private final long[][] rings;
-    private final int[] first;
-    private final int[] size;
+    /** For each node its first cell and its last. */
+    private final int[] ends;
+
+    /** A cell is a request and the next cell. Freed cells are used again first, while they are still in the cache. */
+    private long[] cells = new long[64];
+
+    private int used = 2;
+    private int free = NO_CELL;
 
     TransmissionQueues(int nodes) {
-        rings = new long[nodes][];
-        Arrays.fill(rings, NONE);
-        first = new int[nodes];
-        size = new int[nodes];
+        ends = new int[2 * nodes];
     }
 
     /** Packs a request: receiver in 24 bits, block in 24, attempt in 7, and whether only a missing part is wanted. */
@@ -39,33 +41,45 @@ final class TransmissionQueues {
     }
 
     boolean isEmpty(int node) {
-        return size[node] == 0;
+        return ends[2 * node] == NO_CELL;
     }
 
     void add(int node, long request) {
-        long[] ring = rings[node];
-        if (size[node] == ring.length) {
-            long[] larger = new long[Math.max(8, ring.length * 2)];
-            for (int i = 0; i < size[node]; i++) {
-                larger[i] = ring[(first[node] + i) % ring.length];
-            }
-            rings[node] = larger;
-            first[node] = 0;
-            ring = larger;
+        int cell = takeCell();
+        cells[cell] = request;
+        cells[cell + 1] = NO_CELL;
+        if (isEmpty(node)) {
+            ends[2 * node] = cell;
+        } else {
+            cells[ends[2 * node + 1] + 1] = cell;
         }
-        ring[(first[node] + size[node]) % ring.length] = request;
-        size[node]++;
+        ends[2 * node + 1] = cell;
+    }
+
+    private int takeCell() {
+        if (free != NO_CELL) {
+            int cell = free;
+            free = (int) cells[cell + 1];
+            return cell;
+        }
+        if (used == cells.length) {
+            cells = Arrays.copyOf(cells, 2 * used);
+        }
+        used += 2;
+        return used - 2;
     }
 
     long remove(int node) {
-        long[] ring = rings[node];
-        long request = ring[first[node]];
-        first[node] = (first[node] + 1) % ring.length;
-        size[node]--;
-        return request;
+        int cell = ends[2 * node];
+        ends[2 * node] = (int) cells[cell + 1];
+        cells[cell + 1] = free;
+        free = cell;
+        return cells[cell];
     }
 
     void clear(int node) {
-        size[node] = 0;
+        while (!isEmpty(node)) {
+            remove(node);
+        }
     }
 }

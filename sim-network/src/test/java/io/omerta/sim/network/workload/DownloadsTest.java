@@ -71,4 +71,30 @@ final class DownloadsTest {
         downloads.begin(NODE, 7, 0);
         assertEquals(Downloads.NOBODY, downloads.end(NODE, 7));
     }
+
+    @Test
+    void downloadsKeepTheirOrderWhicheverEnds() {
+        for (int block = 1; block <= 6; block++) {
+            downloads.begin(NODE, block, 2);
+        }
+        downloads.end(NODE, 1);
+        downloads.end(NODE, 4);
+        downloads.end(NODE, 6);
+        downloads.begin(0, 1, 2);
+        downloads.begin(0, 2, 2);
+        downloads.begin(NODE, 1, 2);
+        assertArrayEquals(new int[] {2, 3, 5, 1}, downloads.blocksFrom(NODE, 2));
+        assertArrayEquals(new int[] {1, 2}, downloads.blocksFrom(0, 2));
+    }
+
+    @Test
+    void aNodeThatKnewAnotherAnnouncerWaitsNeitherForLaterBlocksNorAfterACrash() {
+        downloads.begin(NODE, 7, 2);
+        downloads.announced(NODE, 7, 0);
+        downloads.begin(0, 8, 2);
+        assertFalse(downloads.announced(NODE, 8, 2));
+        downloads.announced(0, 8, NODE);
+        downloads.clear(0);
+        assertFalse(downloads.announced(0, 8, NODE));
+    }
 }
