@@ -3,7 +3,8 @@ package io.omerta.protocol.crypto;
 import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
-import org.bouncycastle.crypto.digests.SHA256Digest;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 
 /**
  * SHA-256 over the canonical encoding of the domain's label followed by that of the value. Neither encoding is the
@@ -11,14 +12,22 @@ import org.bouncycastle.crypto.digests.SHA256Digest;
  */
 public final class Sha256Hasher implements Hasher {
     private final CanonicalEncoder encoder = new CanonicalEncoder();
-    private final SHA256Digest digest = new SHA256Digest();
+
+    /** The platform's, which uses the processor's instructions for it. */
+    private final MessageDigest digest;
+
+    public Sha256Hasher() {
+        try {
+            digest = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java runtime has SHA-256", e);
+        }
+    }
 
     @Override
     public Hash hash(HashDomain domain, Value value) {
         encoder.clear().append(domain.label()).append(value);
         digest.update(encoder.buffer(), 0, encoder.length());
-        byte[] hash = new byte[Hash.BYTES];
-        digest.doFinal(hash, 0);
-        return Hash.of(hash);
+        return Hash.of(digest.digest());
     }
 }
