@@ -13,5 +13,6 @@ workload:
   type: sessions
   sessions: 10000
   interval: 200 ms
+  roles: {shuffled_up_to: 1000}
 expect:
   - {id: most-are-settled, metric: sessions.settled, at_least: 9500}

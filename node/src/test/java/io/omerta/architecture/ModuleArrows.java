@@ -55,8 +55,13 @@ record ModuleArrows(String root) {
      * Libraries beside the JDK that the protocol may use: it must be small enough to audit. {@code javax.lang.model} is the
      * JDK's own list of the words that Java reserves.
      */
-    private static final List<String> PROTOCOL_LIBRARIES =
-            List.of("java", "javax.lang.model", "org.jspecify", "org.bouncycastle", "com.fasterxml.jackson.core");
+    private static final List<String> PROTOCOL_LIBRARIES = List.of(
+            "java",
+            "javax.lang.model",
+            "org.jspecify",
+            "org.bouncycastle",
+            "com.fasterxml.jackson.core",
+            "org.objectweb.asm");
 
     /** One rule for each module, then one that leaves no class outside the modules. */
     List<ArchRule> rules() {

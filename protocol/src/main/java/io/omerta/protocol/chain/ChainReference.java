@@ -22,9 +22,11 @@ public record ChainReference(Checkpoint head) {
     /** Of the struct, and so part of every encoding of a reference. */
     public static final String NAME = "ChainReference";
 
+    private static final int BYTES_MAX = 160;
+
     public static final RecordCodec<ChainReference> CODEC = new RecordCodec<>(
             new TypeDescriptor.StructOf(StructShape.of(NAME, "owner", "height", "hash"), List.of(PEER_ID, UINT, HASH)),
-            160,
+            BYTES_MAX,
             reference -> Struct.of(
                     ChainReference.CODEC.type().shape(),
                     reference.head().owner(),
@@ -35,6 +37,10 @@ public record ChainReference(Checkpoint head) {
 
     /** The reference that bytes are, or null if they are something else, such as the blocks themselves. */
     public static @Nullable ChainReference of(ByteString bytes) {
-        return CODEC.parse(bytes) instanceof Parsed.Read<ChainReference> read ? read.record() : null;
+        return bytes.length() > 2 * Hash.BYTES
+                        && bytes.length() <= BYTES_MAX
+                        && CODEC.parse(bytes) instanceof Parsed.Read<ChainReference> read
+                ? read.record()
+                : null;
     }
 }

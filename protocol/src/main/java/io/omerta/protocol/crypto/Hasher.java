@@ -1,11 +1,18 @@
 package io.omerta.protocol.crypto;
 
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
+import java.util.Arrays;
 
 /** Port: a collision-resistant hash of protocol values. */
 @FunctionalInterface
 public interface Hasher {
     /** The hash of a value in a domain. */
     Hash hash(HashDomain domain, Value value);
+
+    /** The hash of the byte string that lies between two places of an array. */
+    default Hash hash(HashDomain domain, byte[] bytes, int from, int to) {
+        return hash(domain, ByteString.ofOwned(Arrays.copyOfRange(bytes, from, to)));
+    }
 }

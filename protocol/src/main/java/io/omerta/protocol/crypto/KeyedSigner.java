@@ -20,13 +20,6 @@ final class KeyedSigner implements Signer {
     private final PeerId peerId;
     private final long key0;
     private final long key1;
-    private final byte[] message = new byte[Hash.BYTES];
-    private final byte[] signature = new byte[Signature.BYTES];
-
-    private long v0;
-    private long v1;
-    private long v2;
-    private long v3;
 
     /** @param secret its first {@link #SECRET_BYTES} bytes are used */
     KeyedSigner(PeerId peerId, byte[] secret) {
@@ -42,59 +35,59 @@ final class KeyedSigner implements Signer {
 
     @Override
     public Signature sign(Hash hash) {
-        compute(hash);
-        return Signature.of(signature);
+        long v0 = key0 ^ 0x736f6d6570736575L;
+        long v1 = key1 ^ 0x646f72616e646f6dL ^ 0xee;
+        long v2 = key0 ^ 0x6c7967656e657261L;
+        long v3 = key1 ^ 0x7465646279746573L;
+        long first = 0;
+        // Two rounds a pass, so that the state stays in registers: four words, the length, then two passes for each
+        // half of the result.
+        for (int pass = 0; pass < 9; pass++) {
+            long word = pass < 4 ? hash.word(pass) : pass == 4 ? (long) Hash.BYTES << 56 : 0;
+            if (pass == 5) {
+                v2 ^= 0xee;
+            } else if (pass == 7) {
+                first = v0 ^ v1 ^ v2 ^ v3;
+                v1 ^= 0xdd;
+            }
+            v3 ^= word;
+            for (int round = 0; round < 2; round++) {
+                v0 += v1;
+                v2 += v3;
+                v1 = Long.rotateLeft(v1, 13) ^ v0;
+                v3 = Long.rotateLeft(v3, 16) ^ v2;
+                v0 = Long.rotateLeft(v0, 32);
+                v2 += v1;
+                v0 += v3;
+                v1 = Long.rotateLeft(v1, 17) ^ v2;
+                v3 = Long.rotateLeft(v3, 21) ^ v0;
+                v2 = Long.rotateLeft(v2, 32);
+            }
+            v0 ^= word;
+        }
+        return stretched(first, v0 ^ v1 ^ v2 ^ v3);
+    }
+
+    private static Signature stretched(long w0, long w1) {
+        long w2 = even(w0, w1);
+        long w3 = odd(w1, w2);
+        long w4 = even(w2, w3);
+        long w5 = odd(w3, w4);
+        long w6 = even(w4, w5);
+        return new Signature(w0, w1, w2, w3, w4, w5, w6, odd(w5, w6));
+    }
+
+    private static long even(long beforeLast, long last) {
+        return Long.rotateLeft(beforeLast * GOLDEN_RATIO, 29) ^ last;
+    }
+
+    private static long odd(long beforeLast, long last) {
+        return Long.rotateLeft(beforeLast * GOLDEN_RATIO, 37) + last;
     }
 
     /** Whether it is what {@link #sign} gives. */
     boolean isSigned(Hash hash, Signature claimed) {
-        compute(hash);
-        return claimed.contentEquals(signature);
-    }
-
-    private void compute(Hash hash) {
-        hash.copyTo(message, 0);
-        v0 = key0 ^ 0x736f6d6570736575L;
-        v1 = key1 ^ 0x646f72616e646f6dL ^ 0xee;
-        v2 = key0 ^ 0x6c7967656e657261L;
-        v3 = key1 ^ 0x7465646279746573L;
-        for (int at = 0; at < Hash.BYTES; at += Long.BYTES) {
-            absorb((long) LONG.get(message, at));
-        }
-        absorb((long) Hash.BYTES << 56);
-        v2 ^= 0xee;
-        rounds(4);
-        long first = v0 ^ v1 ^ v2 ^ v3;
-        v1 ^= 0xdd;
-        rounds(4);
-        long second = v0 ^ v1 ^ v2 ^ v3;
-        for (int at = 0; at < Signature.BYTES; at += 2 * Long.BYTES) {
-            LONG.set(signature, at, first);
-            LONG.set(signature, at + Long.BYTES, second);
-            first = Long.rotateLeft(first * GOLDEN_RATIO, 29) ^ second;
-            second = Long.rotateLeft(second * GOLDEN_RATIO, 37) + first;
-        }
-    }
-
-    private void absorb(long word) {
-        v3 ^= word;
-        rounds(2);
-        v0 ^= word;
-    }
-
-    private void rounds(int count) {
-        for (int i = 0; i < count; i++) {
-            v0 += v1;
-            v2 += v3;
-            v1 = Long.rotateLeft(v1, 13) ^ v0;
-            v3 = Long.rotateLeft(v3, 16) ^ v2;
-            v0 = Long.rotateLeft(v0, 32);
-            v2 += v1;
-            v0 += v3;
-            v1 = Long.rotateLeft(v1, 17) ^ v2;
-            v3 = Long.rotateLeft(v3, 21) ^ v0;
-            v2 = Long.rotateLeft(v2, 32);
-        }
+        return sign(hash).equals(claimed);
     }
 
     @Override

@@ -18,6 +18,16 @@ public final class SimulatedHasher implements Hasher {
     @Override
     public Hash hash(HashDomain domain, Value value) {
         hash.clear().add(domain.structuralHash()).add(value);
+        return result();
+    }
+
+    @Override
+    public Hash hash(HashDomain domain, byte[] bytes, int from, int to) {
+        hash.clear().add(domain.structuralHash()).addByteString(bytes, from, to);
+        return result();
+    }
+
+    private Hash result() {
         long high = hash.high();
         long low = hash.low();
         return Hash.ofWords(high, low, high * GOLDEN_RATIO ^ low, low * GOLDEN_RATIO ^ high);

@@ -4,6 +4,7 @@ import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.MachineInput;
+import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.SignedBody;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Decoded;
@@ -23,12 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class Admission {
     /** What became of bytes. */
     public sealed interface Verdict {
-        /**
-         * A message for the machine.
-         *
-         * @param window to be used for the next bytes
-         */
-        record Admitted(MachineInput.Received input, ReplayWindow window) implements Verdict {}
+        /** A message for the machine; the window has noted it. */
+        record Admitted(MachineInput.Received input) implements Verdict {}
 
         /** Nothing for the machine; the window stays as it is. */
         record Refused(Refusal reason) implements Verdict {}
@@ -39,10 +36,18 @@ public final class Admission {
      * @param session place of the payload's field that names its session, or -1
      */
     private record Incoming(
-            int number, MessageModel model, TypedCodec codec, @Nullable SignedBody signed, int session) {}
+            int number,
+            MessageModel model,
+            TypedCodec codec,
+            @Nullable SignedBody signed,
+            int session,
+            boolean isForRole,
+            boolean isForSeveral) {}
 
     private final String transaction;
     private final String role;
+    private final MachineSpec machine;
+    private final Incoming[] byNumber;
     private final Hasher hasher;
     private final Verifier verifier;
     private final KnownPayloads known;
@@ -64,16 +69,27 @@ public final class Admission {
      *     and verifier
      */
     public Admission(TransactionSpec transaction, String role, Hasher hasher, Verifier verifier, KnownPayloads known) {
-        this.transaction = transaction.model().id();
-        this.role = transaction.machine(role).model().name();
+        this.transaction = transaction.model().id().intern();
+        this.machine = transaction.machine(role);
+        this.role = role;
         this.hasher = hasher;
         this.verifier = verifier;
         this.known = known;
         for (MessageModel message : transaction.model().messages()) {
             TypedCodec codec = transaction.codec(message.name());
             SignedBody signed = transaction.signedBody(message.name());
-            messages.put(message.name(), new Incoming(messages.size(), message, codec, signed, message.sessionField()));
+            messages.put(
+                    message.name(),
+                    new Incoming(
+                            messages.size(),
+                            message,
+                            codec,
+                            signed,
+                            message.sessionField(),
+                            message.isFor(role),
+                            message.hasSeveralRecipients()));
         }
+        this.byNumber = messages.values().toArray(Incoming[]::new);
     }
 
     /**
@@ -88,24 +104,22 @@ public final class Admission {
     }
 
     /** Judges an envelope from anybody, like {@link #admit(PeerId, Hash, ReplayWindow, byte[])}. */
-    public Verdict admit(PeerId self, Hash session, ReplayWindow window, Envelope envelope) {
+    public Verdict admit(PeerId self, Hash session, ReplayWindow window, Mail mail) {
+        return mail instanceof SealedMessage sealed
+                ? take(self, session, window, sealed)
+                : read(self, session, window, (Envelope) mail);
+    }
+
+    private Verdict read(PeerId self, Hash session, ReplayWindow window, Envelope envelope) {
         Header header = envelope.header();
         Incoming message = messages.get(header.message());
         Refusal addressing = addressing(header, message, self, session);
         if (addressing != null || message == null) {
             return new Verdict.Refused(addressing == null ? Refusal.UNKNOWN_MESSAGE : addressing);
         }
-        if (window.covers(header.sender(), message.number, header.sequence())) {
-            return new Verdict.Refused(Refusal.REPLAYED);
-        }
-        ReplayWindow next = window.with(header.sender(), message.number, header.sequence());
-        if (next == null) {
-            return new Verdict.Refused(Refusal.TOO_MANY_SENDERS);
-        }
-        SentPayload sent = envelope.payload();
-        if (sent != null) {
-            Refusal flaw = sent.isRightAs(message.number) ? null : flaw(message, header.sender(), sent);
-            return flaw == null ? admitted(message, header, session, sent.body(), next) : new Verdict.Refused(flaw);
+        Refusal seen = window.refusal(header.sender(), message.number, header.sequence());
+        if (seen != null) {
+            return new Verdict.Refused(seen);
         }
         if (!EnvelopeCodec.hash(envelope.body(), hasher).equals(header.bodyHash())) {
             return new Verdict.Refused(Refusal.WRONG_BODY_HASH);
@@ -125,29 +139,55 @@ public final class Admission {
             known.remember(header.bodyHash(), message.number, header.sender(), read);
             body = read;
         }
-        return admitted(message, header, session, body, next);
+        return admitted(message, header.sender(), header.sequence(), session, body, window);
     }
 
-    /** What is wrong with a payload that a machine of this process made, whatever protocol it follows, or null. */
-    private @Nullable Refusal flaw(Incoming message, PeerId sender, SentPayload sent) {
-        if (message.codec.check(sent.body()) != null) {
-            return Refusal.MISTYPED_BODY;
+    /**
+     * Makes sure that a message is judged as its bytes are.
+     *
+     * @throws IllegalStateException if it is not, which is a defect of this program
+     */
+    public void compare(PeerId self, Hash session, SealedMessage sealed) {
+        if (!admit(self, session, new ReplayWindow(), sealed)
+                .equals(admit(self, session, new ReplayWindow(), sealed.bytes()))) {
+            throw new IllegalStateException(
+                    "message " + sealed.message() + " of session " + session + " is not judged as its bytes are");
         }
-        if (!sent.isSigned() && !isSigned(message, sender, sent.body())) {
-            return Refusal.FORGED_BODY;
+    }
+
+    /** Gives the verdict that the bytes of a message would get; they are read only if another protocol has made it. */
+    private Verdict take(PeerId self, Hash session, ReplayWindow window, SealedMessage sealed) {
+        int number = machine.messageNumber(sealed.form.message);
+        if (number < 0 || !sealed.form.transaction.equals(transaction)) {
+            return admit(self, session, window, sealed.bytes());
         }
-        sent.foundRightAs(message.number);
-        return null;
+        Incoming message = byNumber[number];
+        PeerId sender = sealed.sender();
+        Refusal refusal = sealed.session.equals(session)
+                ? recipient(message, sealed.form.recipientRole, sealed.send.to(), self)
+                : Refusal.WRONG_SESSION;
+        if (refusal == null) {
+            refusal = window.refusal(sender, message.number, sealed.sequence);
+        }
+        if (refusal == null && message.codec.check(sealed.body()) != null) {
+            refusal = Refusal.MISTYPED_BODY;
+        }
+        return refusal == null
+                ? admitted(message, sender, sealed.sequence, session, sealed.body(), window)
+                : new Verdict.Refused(refusal);
     }
 
     private boolean isSigned(Incoming message, PeerId sender, Struct body) {
         return message.signed == null || message.signed.isSignedBy(sender, body, hasher, verifier);
     }
 
-    private static Verdict admitted(Incoming message, Header header, Hash session, Struct body, ReplayWindow window) {
-        return message.session >= 0 && !body.get(message.session).equals(session)
-                ? new Verdict.Refused(Refusal.BODY_OF_ANOTHER_SESSION)
-                : new Verdict.Admitted(new MachineInput.Received(header.sender(), message.model, body), window);
+    private static Verdict admitted(
+            Incoming message, PeerId sender, long sequence, Hash session, Struct body, ReplayWindow window) {
+        if (message.session >= 0 && !session.equals(body.get(message.session))) {
+            return new Verdict.Refused(Refusal.BODY_OF_ANOTHER_SESSION);
+        }
+        window.add(sender, message.number, sequence);
+        return new Verdict.Admitted(new MachineInput.Received(sender, message.model, body));
     }
 
     /** What is wrong with where the message comes from and goes to, or null. */
@@ -167,11 +207,15 @@ public final class Admission {
         if (!header.senderRole().equals(message.model.sender())) {
             return Refusal.WRONG_SENDER_ROLE;
         }
-        boolean addressed = header.recipientRole().equals(role)
-                || header.recipientRole().equals(MessageModel.EVERYONE) && message.model.hasSeveralRecipients();
-        if (!addressed || !message.model.isFor(role)) {
+        return recipient(message, header.recipientRole(), header.recipient(), self);
+    }
+
+    private @Nullable Refusal recipient(Incoming message, String addressedRole, PeerId recipient, PeerId self) {
+        boolean addressed =
+                message.isForSeveral && addressedRole.equals(MessageModel.EVERYONE) || addressedRole.equals(role);
+        if (!addressed || !message.isForRole) {
             return Refusal.WRONG_RECIPIENT_ROLE;
         }
-        return header.recipient().equals(self) ? null : Refusal.WRONG_RECIPIENT;
+        return recipient.equals(self) ? null : Refusal.WRONG_RECIPIENT;
     }
 }

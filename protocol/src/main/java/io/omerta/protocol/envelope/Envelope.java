@@ -1,6 +1,8 @@
 package io.omerta.protocol.envelope;
 
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import org.jspecify.annotations.Nullable;
 
@@ -10,14 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param header what the signature is over
  * @param signature of the sender
  * @param body the canonical encoding of the payload
- * @param payload what the body encodes, if this process has sealed the envelope: then all of it is as its sender signed it;
- *     else null
  */
-public record Envelope(Header header, Signature signature, ByteString body, @Nullable SentPayload payload) {
-    /** An envelope from anybody. */
-    public Envelope(Header header, Signature signature, ByteString body) {
-        this(header, signature, body, null);
-    }
+public record Envelope(Header header, Signature signature, ByteString body) implements Mail {
 
     /**
      * The envelope that bytes are the encoding of, or null if they are none. Nothing in it is verified, see {@link
@@ -25,5 +21,30 @@ public record Envelope(Header header, Signature signature, ByteString body, @Nul
      */
     public static @Nullable Envelope parse(byte[] bytes) {
         return EnvelopeCodec.decode(bytes);
+    }
+
+    @Override
+    public String transaction() {
+        return header.transaction();
+    }
+
+    @Override
+    public Hash session() {
+        return header.session();
+    }
+
+    @Override
+    public String message() {
+        return header.message();
+    }
+
+    @Override
+    public PeerId sender() {
+        return header.sender();
+    }
+
+    @Override
+    public String recipientRole() {
+        return header.recipientRole();
     }
 }

@@ -4,7 +4,6 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
-import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Signature;
@@ -13,18 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Envelopes as bytes: the canonical encoding of a list of encoded header, signature and encoded body. */
 final class EnvelopeCodec {
-    private static final HashDomain BODY = HashDomain.of("omerta.body");
-    private static final HashDomain HEADER = HashDomain.of("omerta.envelope");
+    static final HashDomain BODY = HashDomain.of("omerta.body");
+    static final HashDomain HEADER = HashDomain.of("omerta.envelope");
 
-    private static final int PARTS = 3;
+    static final int PARTS = 3;
     private static final CanonicalDecoder DECODER = new CanonicalDecoder();
 
     private EnvelopeCodec() {}
-
-    static byte[] encode(Envelope envelope) {
-        return CanonicalEncoder.encode(
-                ValueList.ofOwned(envelope.header().encoded(), envelope.signature(), envelope.body()));
-    }
 
     /** The envelope that the bytes are the encoding of, or null if they are none. Never throws. */
     static @Nullable Envelope decode(byte[] bytes) {

@@ -2,7 +2,6 @@ package io.omerta.protocol.envelope;
 
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
-import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -19,7 +18,7 @@ public final class Header {
     /** The version of the protocol that this implementation speaks. */
     public static final int VERSION = 1;
 
-    private static final int FIELDS = 10;
+    static final int FIELDS = 10;
     private static final CanonicalDecoder DECODER = new CanonicalDecoder();
 
     private final long version;
@@ -47,43 +46,6 @@ public final class Header {
         this.sequence = ((Value.Int) fields.get(8)).value();
         this.bodyHash = (Hash) fields.get(9);
         this.encoded = encoded;
-    }
-
-    /**
-     * A header.
-     *
-     * @param version of the protocol
-     * @param transaction id of the transaction
-     * @param message name of the message
-     * @param senderRole role in which the sender speaks
-     * @param recipientRole role in which the recipient is addressed; {@link
-     *     io.omerta.protocol.language.model.MessageModel#EVERYONE} if the message has several recipient roles
-     * @param sequence distinguishes messages of one sender and type, at least 0
-     * @param bodyHash hash of the encoded payload
-     */
-    static Header of(
-            long version,
-            Text transaction,
-            Hash session,
-            Text message,
-            Text senderRole,
-            Text recipientRole,
-            PeerId sender,
-            PeerId recipient,
-            long sequence,
-            Hash bodyHash) {
-        ValueList fields = ValueList.ofOwned(
-                new Value.Int(version),
-                transaction,
-                session,
-                message,
-                senderRole,
-                recipientRole,
-                sender,
-                recipient,
-                new Value.Int(sequence),
-                bodyHash);
-        return new Header(fields, CanonicalEncoder.encodeToBytes(fields));
     }
 
     /** The header that bytes are the encoding of, or null if they are none. Never throws. */

@@ -13,6 +13,11 @@ public interface Effects {
      */
     void send(int to, byte[] payload);
 
+    /** Like {@link #send(int, byte[])}; a host that can do without the bytes does not ask for them. */
+    default void send(int to, Parcel payload) {
+        send(to, payload.bytes());
+    }
+
     /**
      * Starts a timer. One that runs under the same name is replaced.
      *
@@ -26,6 +31,11 @@ public interface Effects {
 
     /** Appends an entry to the journal. Messages sent later wait until it is durable. */
     void append(byte[] entry);
+
+    /** Like {@link #append(byte[])}; a host may ask for the bytes only when the journal is read. */
+    default void append(Parcel entry) {
+        append(entry.bytes());
+    }
 
     /** Whether entries are kept. Where no node ever restarts they are not, and need not be made. */
     default boolean keepsEntries() {

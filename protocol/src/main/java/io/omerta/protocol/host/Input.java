@@ -19,9 +19,18 @@ public sealed interface Input {
      * A message arrived.
      *
      * @param from peer that sent it, as established by the transport
-     * @param payload bytes as sent
+     * @param parcel as sent
      */
-    record MessageReceived(int from, byte[] payload) implements Input {}
+    record MessageReceived(int from, Parcel parcel) implements Input {
+        public MessageReceived(int from, byte[] payload) {
+            this(from, new Parcel.Bytes(payload));
+        }
+
+        /** The bytes as sent. */
+        public byte[] payload() {
+            return parcel.bytes();
+        }
+    }
 
     /**
      * A timer ran out.

@@ -9,4 +9,9 @@ public interface MachineFactory {
      * @param self the peer that the machine will be
      */
     Machine create(int self);
+
+    /** Whether the machine of a node does nothing when it starts without a journal, so that it need not be made until it has an input. */
+    default boolean startsIdle(int self) {
+        return false;
+    }
 }

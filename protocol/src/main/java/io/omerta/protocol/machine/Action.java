@@ -7,12 +7,14 @@ import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A compiled action of a transition. */
 abstract class Action {
-    abstract void run(Frame frame, List<MachineEffect> effects);
+    abstract void run(Frame frame);
+
+    /** Writes what does the same. */
+    abstract void write(Code code);
 
     static final class Assign extends Action {
         private final int slot;
@@ -24,8 +26,13 @@ abstract class Action {
         }
 
         @Override
-        void run(Frame frame, List<MachineEffect> effects) {
+        void run(Frame frame) {
             frame.assign(slot, value.value(frame));
+        }
+
+        @Override
+        void write(Code code) {
+            code.frame().push(slot).value(value).call(Frame.class, "assign");
         }
     }
 
@@ -39,8 +46,14 @@ abstract class Action {
         }
 
         @Override
-        void run(Frame frame, List<MachineEffect> effects) {
+        void run(Frame frame) {
             frame.assign(slot, appended(frame.variable(slot), value, value.present(frame)));
+        }
+
+        @Override
+        void write(Code code) {
+            code.frame().push(slot).frame().push(slot).call(Frame.class, "variable");
+            code.constant(value).present(value).call(Action.class, "appended").call(Frame.class, "assign");
         }
     }
 
@@ -64,8 +77,7 @@ abstract class Action {
             this.signed = signed;
         }
 
-        Struct body(Frame frame) {
-            Struct content = literal.value(frame);
+        Struct body(Frame frame, Struct content) {
             if (signed == null) {
                 return content;
             }
@@ -89,9 +101,17 @@ abstract class Action {
         }
 
         @Override
-        void run(Frame frame, List<MachineEffect> effects) {
-            PeerId to = (PeerId) target.present(frame);
-            effects.add(new MachineEffect.Send(to, payload.message, payload.body(frame)));
+        void run(Frame frame) {
+            send(frame, target.present(frame), payload.literal.value(frame));
+        }
+
+        @Override
+        void write(Code code) {
+            code.constant(this).frame().present(target).value(payload.literal).call(Send.class, "send");
+        }
+
+        void send(Frame frame, Value to, Struct content) {
+            frame.add(new MachineEffect.Send((PeerId) to, payload.message, payload.body(frame, content)));
         }
     }
 
@@ -105,13 +125,23 @@ abstract class Action {
         }
 
         @Override
-        void run(Frame frame, List<MachineEffect> effects) {
-            ValueList peers = (ValueList) recipients.present(frame);
-            Struct body = payload.body(frame);
+        void run(Frame frame) {
+            send(frame, (ValueList) recipients.present(frame), payload.literal.value(frame));
+        }
+
+        @Override
+        void write(Code code) {
+            code.constant(this).frame().list(recipients).value(payload.literal).call(Broadcast.class, "send");
+        }
+
+        void send(Frame frame, ValueList to, Struct content) {
+            ValueList peers = ListBuiltins.firsts(to);
+            Struct body = payload.body(frame, content);
             Value self = frame.surroundings.self();
-            for (Value peer : ListBuiltins.distinct(peers)) {
+            for (int i = 0; i < peers.size(); i++) {
+                PeerId peer = (PeerId) peers.get(i);
                 if (!peer.equals(self)) {
-                    effects.add(new MachineEffect.Send((PeerId) peer, payload.message, body));
+                    frame.add(new MachineEffect.Send(peer, payload.message, body));
                 }
             }
         }
@@ -127,8 +157,17 @@ abstract class Action {
         }
 
         @Override
-        void run(Frame frame, List<MachineEffect> effects) {
-            effects.add(new MachineEffect.Append(block, payload.value(frame)));
+        void run(Frame frame) {
+            append(frame, payload.value(frame));
+        }
+
+        @Override
+        void write(Code code) {
+            code.constant(this).frame().value(payload).call(AppendBlock.class, "append");
+        }
+
+        void append(Frame frame, Struct body) {
+            frame.add(new MachineEffect.Append(block, body));
         }
     }
 }

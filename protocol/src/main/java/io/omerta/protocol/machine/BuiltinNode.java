@@ -1,10 +1,12 @@
 package io.omerta.protocol.machine;
 
+import io.omerta.protocol.language.model.Builtin;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import io.omerta.protocol.wire.ValueMap;
+import java.util.Arrays;
 
 /** A call of a built-in function. Arguments are evaluated in order, by what the function computes. */
 final class BuiltinNode extends Node {
@@ -14,14 +16,17 @@ final class BuiltinNode extends Node {
         Value compute(BuiltinNode call, Frame frame);
     }
 
+    final Builtin builtin;
+
     /** Of the result. */
     final Type type;
 
     private final Node[] arguments;
-    private final Computation computation;
+    final Computation computation;
 
-    BuiltinNode(Computation computation, Node[] arguments, Type type, Span span) {
+    BuiltinNode(Builtin builtin, Computation computation, Node[] arguments, Type type, Span span) {
         super(span);
+        this.builtin = builtin;
         this.computation = computation;
         this.arguments = arguments;
         this.type = type;
@@ -34,6 +39,38 @@ final class BuiltinNode extends Node {
         } catch (UnanswerableException refusal) {
             throw AnswerType.unanswerable(this, refusal);
         }
+    }
+
+    @Override
+    void writeValue(Code code) {
+        new BuiltinCode(this, code).value();
+    }
+
+    @Override
+    void writeNumber(Code code) {
+        if (!new BuiltinCode(this, code).number()) {
+            super.writeNumber(code);
+        }
+    }
+
+    /** The same call of arguments that are the first locals, see {@link #applyTo}. */
+    BuiltinNode ofLocals() {
+        Node[] locals = new Node[arguments.length];
+        Arrays.setAll(
+                locals,
+                i -> arguments[i] instanceof HostBuiltins.OwnChain
+                        ? arguments[i]
+                        : new NameNode.Local(i, arguments[i].span));
+        return new BuiltinNode(builtin, computation, locals, type, span);
+    }
+
+    /** Its value if these are the locals. */
+    Value applyTo(Frame frame, Value[] locals) {
+        Value[] outer = frame.locals;
+        frame.locals = locals;
+        Value result = value(frame);
+        frame.locals = outer;
+        return result;
     }
 
     int count() {
@@ -64,13 +101,13 @@ final class BuiltinNode extends Node {
         return (ValueMap) arguments[place].present(frame);
     }
 
-    /** A list of the arguments from a place on, none of them {@code null}. */
-    ValueList tuple(Frame frame, int from) {
+    /** The arguments from a place on, none of them {@code null}. */
+    Value[] rest(Frame frame, int from) {
         Value[] values = new Value[arguments.length - from];
         for (int i = 0; i < values.length; i++) {
             values[i] = arguments[from + i].present(frame);
         }
-        return CompositeNode.list(this, values);
+        return values;
     }
 
     /** A number as a value of the type of the result. */

@@ -65,7 +65,7 @@ final class Builtins {
 
     private static BuiltinNode.Computation signedBy(Term.CallBuiltin call) {
         if (call.arguments().get(0).type() instanceof Type.RecordOf message) {
-            return EvidenceBuiltins.signedBy(new SignedBody(message.record().shape()));
+            return new EvidenceBuiltins.SignedBy(new SignedBody(message.record().shape()));
         }
         throw new IllegalArgumentException(Builtin.SIGNED_BY + " takes a message, not "
                 + call.arguments().get(0).type().notation());

@@ -31,6 +31,11 @@ abstract class CallNode extends Node {
             }
             return function.call(frame, locals);
         }
+
+        @Override
+        void writeValue(Code code) {
+            code.function(function.generated(), arguments);
+        }
     }
 
     /** A function that the host supplies; its answer is not believed to be of the declared type. */
@@ -50,6 +55,18 @@ abstract class CallNode extends Node {
             for (int i = 0; i < values.length; i++) {
                 values[i] = arguments[i].value(frame);
             }
+            return call(frame, values);
+        }
+
+        @Override
+        void writeValue(Code code) {
+            code.constant(this)
+                    .frame()
+                    .array(arguments.length, i -> code.value(arguments[i]))
+                    .call(Native.class, "call");
+        }
+
+        Value call(Frame frame, Value[] values) {
             frame.work(span);
             List<Value> given = Arrays.asList(values);
             try {

@@ -4,20 +4,16 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Gathers the messages of distinct members until enough of them agree. */
 final class Collect {
-    private static final ValueList EMPTY = ValueList.of();
 
     private final int members;
-    private final Node threshold;
+    private final Expression threshold;
     private final int voterField;
-    private final @Nullable Node agreement;
-    private final @Nullable Node condition;
+    private final @Nullable Expression agreement;
+    private final @Nullable Expression condition;
     private final int votes;
 
     Collect(
@@ -28,26 +24,26 @@ final class Collect {
             @Nullable Node condition,
             int votes) {
         this.members = members;
-        this.threshold = threshold;
+        this.threshold = Expression.of(threshold);
         this.voterField = voterField;
-        this.agreement = agreement;
-        this.condition = condition;
+        this.agreement = agreement == null ? null : Expression.of(agreement);
+        this.condition = condition == null ? null : Expression.condition(condition);
         this.votes = votes;
     }
 
     /** Gathers a message, or says why not. */
     @Nullable
     Drop gather(Frame frame, PeerId sender, Struct body) {
-        if (!contains(list(frame, members), sender)) {
+        if (list(frame, members).indexOf(sender) < 0) {
             return Drop.NOT_A_MEMBER;
         }
-        if (!body.get(voterField).equals(sender)) {
+        if (!sender.equals(body.get(voterField))) {
             return Drop.WRONG_VOTER;
         }
         ValueList gathered = list(frame, votes);
         for (int i = 0; i < gathered.size(); i++) {
             Struct vote = (Struct) gathered.get(i);
-            if (vote.get(voterField).equals(sender)) {
+            if (sender.equals(vote.get(voterField))) {
                 return vote.equals(body) ? Drop.DUPLICATE : Drop.CONFLICTING;
             }
         }
@@ -58,7 +54,7 @@ final class Collect {
                 return Drop.CONDITION_FALSE;
             }
         }
-        frame.assign(votes, ListBuiltins.append(threshold, gathered, body));
+        frame.assign(votes, ListBuiltins.append(threshold.node, gathered, body));
         return null;
     }
 
@@ -66,41 +62,44 @@ final class Collect {
     boolean isReached(Frame frame) {
         ValueList peers = list(frame, members);
         ValueList gathered = list(frame, votes);
-        long needed = threshold.number(frame);
+        long needed = Node.asNumber(threshold.value(frame), threshold.node);
         if (gathered.size() < needed) {
             return false;
         }
-        TreeSet<Value> voters = new TreeSet<>();
-        Map<Value, Integer> groups = new TreeMap<>();
+        boolean[] voted = new boolean[peers.size()];
+        Value[] opinions = new Value[peers.size()];
+        int[] counts = new int[peers.size()];
         long largest = 0;
         for (int i = 0; i < gathered.size(); i++) {
             Struct vote = (Struct) gathered.get(i);
             Value voter = vote.get(voterField);
-            if (voter instanceof PeerId peer && contains(peers, peer) && voters.add(voter)) {
-                largest = agreement == null
-                        ? voters.size()
-                        : Math.max(largest, groups.merge(agreed(agreement, frame, peer, vote), 1, Integer::sum));
+            int member = peers.indexOf(voter);
+            if (member >= 0 && !voted[member]) {
+                voted[member] = true;
+                int group = agreement == null ? 0 : group(opinions, agreed(agreement, frame, (PeerId) voter, vote));
+                largest = Math.max(largest, ++counts[group]);
             }
         }
         return largest >= needed;
     }
 
-    private static Value agreed(Node agreement, Frame frame, PeerId voter, Struct vote) {
+    private static Value agreed(Expression agreement, Frame frame, PeerId voter, Struct vote) {
         frame.locals[0] = vote;
         frame.sender = voter;
         return agreement.value(frame);
     }
 
-    private static boolean contains(ValueList peers, PeerId peer) {
-        for (int i = 0; i < peers.size(); i++) {
-            if (peers.get(i).equals(peer)) {
-                return true;
-            }
+    /** The place of an opinion among those so far; a new one takes the first that is free. */
+    private static int group(Value[] opinions, Value opinion) {
+        int group = 0;
+        while (opinions[group] != null && !Value.areEqual(opinions[group], opinion)) {
+            group++;
         }
-        return false;
+        opinions[group] = opinion;
+        return group;
     }
 
     private static ValueList list(Frame frame, int slot) {
-        return frame.variable(slot) instanceof ValueList list ? list : EMPTY;
+        return frame.variable(slot) instanceof ValueList list ? list : ValueList.EMPTY;
     }
 }

@@ -6,6 +6,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import org.objectweb.asm.Label;
 
 /** An expression that puts values together. */
 abstract class CompositeNode extends Node {
@@ -28,6 +29,13 @@ abstract class CompositeNode extends Node {
                 values[i] = elements[i].present(frame);
             }
             return list(this, values);
+        }
+
+        @Override
+        void writeValue(Code code) {
+            code.constant(this)
+                    .array(elements.length, i -> code.present(elements[i]))
+                    .call(CompositeNode.class, "list");
         }
     }
 
@@ -55,20 +63,36 @@ abstract class CompositeNode extends Node {
         Struct value(Frame frame) {
             Value[] values = new Value[fields.length];
             for (int i = 0; i < values.length; i++) {
-                values[i] = optional[i] ? fields[i].value(frame) : field(frame, i);
+                Value value = fields[i].value(frame);
+                values[i] = optional[i] ? value : field(value, i);
             }
             return struct(this, shape, values);
         }
 
-        private Value field(Frame frame, int place) {
-            Value value = fields[place].value(frame);
+        @Override
+        void writeValue(Code code) {
+            code.constant(this).constant(shape).array(fields.length, i -> {
+                if (optional[i]) {
+                    code.value(fields[i]);
+                } else {
+                    code.constant(this).value(fields[i]).push(i).call(RecordLiteral.class, "field");
+                }
+            });
+            code.call(CompositeNode.class, "struct");
+        }
+
+        Value field(Value value, int place) {
             if (value instanceof Value.Absent) {
-                throw new EvaluationFault(
-                        Fault.Kind.NULL_VALUE,
-                        fields[place].span,
-                        "field " + shape.fields().get(place) + " of " + shape.name() + " is null, but not optional");
+                throw isMissing(place);
             }
             return value;
+        }
+
+        private EvaluationFault isMissing(int place) {
+            return new EvaluationFault(
+                    Fault.Kind.NULL_VALUE,
+                    fields[place].span,
+                    "field " + shape.fields().get(place) + " of " + shape.name() + " is null, but not optional");
         }
     }
 
@@ -98,6 +122,24 @@ abstract class CompositeNode extends Node {
         boolean truth(Frame frame) {
             return (condition.truth(frame) ? whenTrue : whenFalse).truth(frame);
         }
+
+        @Override
+        void writeValue(Code code) {
+            code.either(condition, () -> code.value(whenTrue), () -> code.value(whenFalse));
+        }
+
+        @Override
+        void writeNumber(Code code) {
+            code.either(condition, () -> code.number(whenTrue), () -> code.number(whenFalse));
+        }
+
+        @Override
+        void writeJump(Code code, boolean when, Label target) {
+            code.either(
+                    condition,
+                    () -> whenTrue.writeJump(code, when, target),
+                    () -> whenFalse.writeJump(code, when, target));
+        }
     }
 
     /** A record, if the limits of values allow it. */
@@ -112,7 +154,7 @@ abstract class CompositeNode extends Node {
     /** A list, if the limits of values allow it. */
     static ValueList list(Node at, Value[] elements) {
         try {
-            return ValueList.ofOwned(elements);
+            return elements.length == 0 ? ValueList.EMPTY : ValueList.ofOwned(elements);
         } catch (IllegalArgumentException refusal) {
             throw at.tooLarge(refusal);
         }

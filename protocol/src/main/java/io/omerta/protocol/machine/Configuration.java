@@ -31,6 +31,8 @@ public final class Configuration {
     public record Waiting(PeerId sender, MessageModel message, Struct body, long sinceMillis) {}
 
     private final ActorModel actor;
+    private final StateModel stateModel;
+
     final int state;
 
     /** The variables, {@link Value.Absent} for {@code null}. Never written to. */
@@ -66,6 +68,9 @@ public final class Configuration {
             @Nullable Configuration earlier) {
         this.actor = actor;
         this.state = state;
+        this.stateModel = earlier != null && earlier.state == state
+                ? earlier.stateModel
+                : actor.states().get(state);
         this.store = store;
         this.armed = armed;
         this.expired = expired;
@@ -82,7 +87,7 @@ public final class Configuration {
     }
 
     public StateModel state() {
-        return actor.states().get(state);
+        return stateModel;
     }
 
     /** The value of a variable, {@link Value.Absent} for {@code null}. */

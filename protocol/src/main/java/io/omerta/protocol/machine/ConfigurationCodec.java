@@ -152,8 +152,8 @@ public final class ConfigurationCodec {
             if (mismatch != null) {
                 return mismatch.message();
             }
-            if (ofSender.merge(sender, 1, Integer::sum) > Step.WAITING_OF_SENDER_MAX
-                    || waiting.size() == Step.WAITING_MAX) {
+            if (ofSender.merge(sender, 1, Integer::sum) > Stepper.WAITING_OF_SENDER_MAX
+                    || waiting.size() == Stepper.WAITING_MAX) {
                 return "more messages wait than may";
             }
             waiting.add(new Configuration.Waiting(sender, message, body, since.millis()));

@@ -5,11 +5,35 @@ import io.omerta.protocol.wire.Value;
 
 /** A conversion that happens unasked. {@code null} passes as a value, because any variable may be assigned it. */
 abstract class ConversionNode extends Node {
-    final Node operand;
+    private final Node operand;
 
     ConversionNode(Node operand, Span span) {
         super(span);
         this.operand = operand;
+    }
+
+    abstract Value ofValue(Value value);
+
+    abstract long ofNumber(long number);
+
+    @Override
+    final Value value(Frame frame) {
+        return ofValue(operand.value(frame));
+    }
+
+    @Override
+    final long number(Frame frame) {
+        return ofNumber(operand.number(frame));
+    }
+
+    @Override
+    void writeValue(Code code) {
+        code.constant(this).value(operand).call(getClass(), "ofValue");
+    }
+
+    @Override
+    void writeNumber(Code code) {
+        code.constant(this).number(operand).call(getClass(), "ofNumber");
     }
 
     /** An integer as a fraction. */
@@ -19,15 +43,15 @@ abstract class ConversionNode extends Node {
         }
 
         @Override
-        Value value(Frame frame) {
-            return operand.value(frame) instanceof Value.Int integer
-                    ? new Value.Fixed(Arithmetic.product(this, integer.value(), Arithmetic.ONE))
+        Value ofValue(Value value) {
+            return value instanceof Value.Int integer
+                    ? new Value.Fixed(ofNumber(integer.value()))
                     : Value.Absent.INSTANCE;
         }
 
         @Override
-        long number(Frame frame) {
-            return Arithmetic.product(this, operand.number(frame), Arithmetic.ONE);
+        long ofNumber(long number) {
+            return Arithmetic.product(this, number, Arithmetic.ONE);
         }
     }
 
@@ -38,25 +62,19 @@ abstract class ConversionNode extends Node {
         }
 
         @Override
-        Value value(Frame frame) {
-            Value value = operand.value(frame);
+        Value ofValue(Value value) {
             if (value instanceof Value.Int integer) {
-                require(integer.value());
+                ofNumber(integer.value());
             }
             return value;
         }
 
         @Override
-        long number(Frame frame) {
-            long number = operand.number(frame);
-            require(number);
-            return number;
-        }
-
-        private void require(long number) {
+        long ofNumber(long number) {
             if (number < 0) {
                 throw fault(Fault.Kind.NEGATIVE, number + " is negative, but uint is at least 0");
             }
+            return number;
         }
     }
 }

@@ -22,28 +22,49 @@ final class EvidenceBuiltins {
         for (int i = 0; i < values.length; i++) {
             values[i] = call.argument(i).value(frame);
         }
-        return frame.surroundings.hash(TUPLE, CompositeNode.list(call, values));
+        return hashOf(call, frame, values);
+    }
+
+    static Value hashOf(Node at, Frame frame, Value[] values) {
+        try {
+            return frame.surroundings.hash(TUPLE, CompositeNode.list(at, values));
+        } catch (UnanswerableException refusal) {
+            throw AnswerType.unanswerable(at, refusal);
+        }
     }
 
     static Value sign(BuiltinNode call, Frame frame) {
-        return frame.surroundings.sign(frame.surroundings.hash(STATEMENT, call.tuple(frame, 0)));
+        return frame.surroundings.sign(
+                frame.surroundings.hash(STATEMENT, CompositeNode.list(call, call.rest(frame, 0))));
     }
 
     static Value verify(BuiltinNode call, Frame frame) {
-        PeerId signer = (PeerId) call.present(frame, 0);
-        Signature signature = (Signature) call.present(frame, 1);
-        Hash statement = frame.surroundings.hash(STATEMENT, call.tuple(frame, 2));
-        return TruthNode.boxed(frame.surroundings.verify(signer, statement, signature));
+        return verified(call, frame, call.present(frame, 0), call.present(frame, 1), call.rest(frame, 2));
+    }
+
+    static Value verified(Node at, Frame frame, Value signer, Value signature, Value[] parts) {
+        try {
+            Hash statement = frame.surroundings.hash(STATEMENT, CompositeNode.list(at, parts));
+            return TruthNode.boxed(frame.surroundings.verify((PeerId) signer, statement, (Signature) signature));
+        } catch (UnanswerableException refusal) {
+            throw AnswerType.unanswerable(at, refusal);
+        }
     }
 
     /** @param signed the payload of the message that the first argument is */
-    static BuiltinNode.Computation signedBy(SignedBody signed) {
-        return (call, frame) -> {
-            Struct body = (Struct) call.present(frame, 0);
-            PeerId signer = (PeerId) call.present(frame, 1);
-            Surroundings surroundings = frame.surroundings;
-            return TruthNode.boxed(signed.isSignedBy(signer, body, surroundings::hash, surroundings::verify));
-        };
+    record SignedBy(SignedBody signed) implements BuiltinNode.Computation {
+        @Override
+        public Value compute(BuiltinNode call, Frame frame) {
+            return of(call, frame, call.present(frame, 0), call.present(frame, 1));
+        }
+
+        Value of(Node at, Frame frame, Value body, Value signer) {
+            try {
+                return TruthNode.boxed(frame.surroundings.isSigned(signed, (Struct) body, (PeerId) signer));
+            } catch (UnanswerableException refusal) {
+                throw AnswerType.unanswerable(at, refusal);
+            }
+        }
     }
 
     static Value seed(BuiltinNode call, Frame frame) {

@@ -3,6 +3,7 @@ package io.omerta.protocol.machine;
 import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,11 @@ final class Frame {
     /** Units of work that one macro-step may take. */
     static final int WORK_MAX = 1_000_000;
 
-    final Surroundings surroundings;
+    private static final MachineEffect[] NO_EFFECTS = {};
+
+    final Execution execution;
+
+    Surroundings surroundings;
 
     /** Instances by place of the actor, in properties; else empty. */
     private final List<Value> instances;
@@ -25,21 +30,79 @@ final class Frame {
     @Nullable
     PeerId sender;
 
+    /** A bit for each timer that has run out and not fired. */
+    long expired;
+
+    private MachineEffect[] effects = NO_EFFECTS;
+    private int effectCount;
     private int work;
     private long nowMillis = -1;
 
     Frame(Surroundings surroundings, Value[] store, Value[] locals, List<Value> instances) {
+        this(Execution.INTERPRETED, surroundings, store, locals, instances);
+    }
+
+    Frame(Execution execution, Surroundings surroundings, Value[] store, Value[] locals, List<Value> instances) {
+        this.execution = execution;
         this.surroundings = surroundings;
         this.store = store;
         this.locals = locals;
         this.instances = instances;
     }
 
+    /** Another step begins. */
+    void begin(Surroundings around, Configuration from, int localsNeeded) {
+        surroundings = around;
+        restore(from.store);
+        expired = from.expired;
+        sender = null;
+        nowMillis = -1;
+        effectCount = 0;
+        if (locals.length < localsNeeded) {
+            locals = new Value[localsNeeded];
+        }
+    }
+
+    void add(MachineEffect effect) {
+        if (effectCount == effects.length) {
+            effects = Arrays.copyOf(effects, Math.max(8, 2 * effectCount));
+        }
+        effects[effectCount++] = effect;
+    }
+
+    int effectCount() {
+        return effectCount;
+    }
+
+    /** Forgets all effects but the first so many. */
+    void keepEffects(int count) {
+        effectCount = count;
+    }
+
+    /** Unmodifiable; the usual numbers are spelt out, because a list of an array copies it once more. */
+    List<MachineEffect> effects() {
+        return switch (effectCount) {
+            case 0 -> List.of();
+            case 1 -> List.of(effects[0]);
+            case 2 -> List.of(effects[0], effects[1]);
+            case 3 -> List.of(effects[0], effects[1], effects[2]);
+            default -> List.of(Arrays.copyOf(effects, effectCount));
+        };
+    }
+
+    Value local(int index) {
+        return locals[index];
+    }
+
     Value variable(int slot) {
         return store[slot];
     }
 
+    @SuppressWarnings("ReferenceEquality") // it spares a copy of the store
     void assign(int slot, Value value) {
+        if (store[slot] == value) {
+            return;
+        }
         if (!owned) {
             store = store.clone();
             owned = true;
@@ -78,8 +141,12 @@ final class Frame {
     /** Counts one unit of work. */
     void work(Span span) {
         if (++work > WORK_MAX) {
-            throw new EvaluationFault(
-                    Fault.Kind.TOO_MUCH_WORK, span, "the step takes more than " + WORK_MAX + " units of work");
+            throw tooMuchWork(span);
         }
+    }
+
+    private static EvaluationFault tooMuchWork(Span span) {
+        return new EvaluationFault(
+                Fault.Kind.TOO_MUCH_WORK, span, "the step takes more than " + WORK_MAX + " units of work");
     }
 }

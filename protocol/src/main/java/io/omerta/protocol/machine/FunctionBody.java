@@ -2,7 +2,9 @@ package io.omerta.protocol.machine;
 
 import io.omerta.protocol.language.model.FunctionModel;
 import io.omerta.protocol.wire.Value;
+import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** A compiled function. */
 final class FunctionBody {
@@ -11,6 +13,8 @@ final class FunctionBody {
 
     /** Nodes in each other, those of the functions it calls included. */
     final int height;
+
+    private volatile @Nullable MethodHandle generated;
 
     FunctionBody(FunctionModel model, Instruction[] body, int height) {
         this.model = model;
@@ -33,5 +37,24 @@ final class FunctionBody {
         Value[] locals = new Value[model.locals()];
         Arrays.fill(locals, Value.Absent.INSTANCE);
         return locals;
+    }
+
+    /** The same function for generated code to call, with a frame and the arguments. */
+    MethodHandle generated() {
+        MethodHandle handle = generated;
+        if (handle == null) {
+            handle = GeneratedClass.function(model.parameters().size(), this::write);
+            generated = handle;
+        }
+        return handle;
+    }
+
+    private void write(Code code) {
+        code.work(model.span());
+        for (int local = model.parameters().size(); local < model.locals(); local++) {
+            code.constant(Value.Absent.INSTANCE).setLocal(local);
+        }
+        Instruction.writeAll(body, code);
+        code.constant(Value.Absent.INSTANCE).leave();
     }
 }

@@ -15,11 +15,20 @@ final class HostBuiltins {
     private HostBuiltins() {}
 
     static Value now(BuiltinNode call, Frame frame) {
-        long now = frame.nowMillis();
+        return new Value.Timestamp(nowMillis(call, frame));
+    }
+
+    static long nowMillis(Node call, Frame frame) {
+        long now;
+        try {
+            now = frame.nowMillis();
+        } catch (UnanswerableException refusal) {
+            throw AnswerType.unanswerable(call, refusal);
+        }
         if (now < 0) {
             throw call.fault(Fault.Kind.UNANSWERABLE, "the clock shows " + now + " ms, before its epoch");
         }
-        return new Value.Timestamp(now);
+        return now;
     }
 
     static Value session(BuiltinNode call, Frame frame) {
@@ -56,7 +65,7 @@ final class HostBuiltins {
     }
 
     /** The actor's own chain, which only the surroundings know. */
-    static final class OwnChain extends Node {
+    static final class OwnChain extends NameNode {
         OwnChain(Span span) {
             super(span);
         }

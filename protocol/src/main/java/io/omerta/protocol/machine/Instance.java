@@ -12,6 +12,7 @@ public final class Instance {
     private final PeerId peer;
     private final Configuration configuration;
     private @Nullable Struct view;
+    private int @Nullable [] inView;
 
     public Instance(PeerId peer, Configuration configuration) {
         this.peer = peer;
@@ -30,11 +31,13 @@ public final class Instance {
      * The view that properties have of it.
      *
      * @param machine its own
+     * @param visible the variables in it, null for all; the others seem to be {@code null}
      * @param at what a view that is too large for a value is a fault of
      */
-    Struct view(MachineSpec machine, Node at) {
-        if (view == null) {
-            view = machine.view(peer, configuration, at);
+    Struct view(MachineSpec machine, int @Nullable [] visible, Node at) {
+        if (view == null || inView != visible) {
+            view = machine.view(peer, configuration, visible, at);
+            inView = visible;
         }
         return view;
     }

@@ -23,6 +23,15 @@ abstract class Instruction {
         return null;
     }
 
+    /** Writes what does the same, and returns from the method where this gives a result. */
+    abstract void write(Code code);
+
+    static void writeAll(Instruction[] instructions, Code code) {
+        for (Instruction instruction : instructions) {
+            instruction.write(code);
+        }
+    }
+
     static final class Return extends Instruction {
         private final Node value;
 
@@ -33,6 +42,11 @@ abstract class Instruction {
         @Override
         Value run(Frame frame) {
             return value.value(frame);
+        }
+
+        @Override
+        void write(Code code) {
+            code.value(value).leave();
         }
     }
 
@@ -50,6 +64,11 @@ abstract class Instruction {
         Value run(Frame frame) {
             frame.locals[local] = value.value(frame);
             return null;
+        }
+
+        @Override
+        void write(Code code) {
+            code.value(value).setLocal(local);
         }
     }
 
@@ -69,18 +88,32 @@ abstract class Instruction {
         @Nullable
         Value run(Frame frame) {
             Value target = frame.locals[local];
-            if (target instanceof ValueList list) {
-                int place = PartNode.requireIndex(index, index.number(frame), list.size());
-                Value[] elements = list.elements().toArray(Value[]::new);
-                elements[place] = value.present(frame);
-                frame.locals[local] = CompositeNode.list(value, elements);
-            } else if (target instanceof ValueMap map) {
-                Value key = index.present(frame);
-                frame.locals[local] = put(value, map, key, value.present(frame));
-            } else {
-                throw index.isNull();
-            }
+            frame.locals[local] =
+                    with(Node.required(target, index), checked(target, index.present(frame)), value.present(frame));
             return null;
+        }
+
+        @Override
+        void write(Code code) {
+            code.constant(this).local(local).constant(index).call(Node.class, "required");
+            code.constant(this).local(local).present(index).call(SetElement.class, "checked");
+            code.present(value).call(SetElement.class, "with").setLocal(local);
+        }
+
+        Value checked(Value target, Value key) {
+            if (target instanceof ValueList list) {
+                PartNode.requireIndex(index, Node.asNumber(key, index), list.size());
+            }
+            return key;
+        }
+
+        Value with(Value target, Value key, Value element) {
+            if (target instanceof ValueMap map) {
+                return put(value, map, key, element);
+            }
+            Value[] elements = ((ValueList) target).elements().toArray(Value[]::new);
+            elements[(int) Node.asNumber(key, index)] = element;
+            return CompositeNode.list(value, elements);
         }
     }
 
@@ -115,9 +148,7 @@ abstract class Instruction {
         @Override
         @Nullable
         Value run(Frame frame) {
-            Value over = iterable.present(frame);
-            List<Value> elements = over instanceof ValueMap map ? map.keys() : ((ValueList) over).elements();
-            for (Value element : elements) {
+            for (Value element : over(iterable.present(frame)).elements()) {
                 frame.work(iterable.span);
                 frame.locals[local] = element;
                 Value result = runAll(body, frame);
@@ -126,6 +157,19 @@ abstract class Instruction {
                 }
             }
             return null;
+        }
+
+        @Override
+        void write(Code code) {
+            int list = code.present(iterable).call(ForEach.class, "over").store(ValueList.class);
+            code.each(
+                    list,
+                    iterable.span,
+                    element -> writeAll(body, code.load(element).setLocal(local)));
+        }
+
+        static ValueList over(Value iterable) {
+            return iterable instanceof ValueMap map ? ValueList.of(map.keys()) : (ValueList) iterable;
         }
     }
 }

@@ -5,7 +5,7 @@ import io.omerta.protocol.wire.Value;
 
 /** A function of one parameter as an argument of a built-in function, which applies it. It has no value of its own. */
 final class LambdaNode extends Node {
-    private final int parameter;
+    final int parameter;
 
     /** Another lambda if this one stands for a function of two parameters. */
     final Node body;
@@ -31,6 +31,11 @@ final class LambdaNode extends Node {
 
     @Override
     Value value(Frame frame) {
+        throw new IllegalStateException("a lambda is applied, not evaluated");
+    }
+
+    @Override
+    void writeValue(Code code) {
         throw new IllegalStateException("a lambda is applied, not evaluated");
     }
 }

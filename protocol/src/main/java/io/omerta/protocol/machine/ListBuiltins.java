@@ -5,7 +5,6 @@ import io.omerta.protocol.wire.ValueList;
 import io.omerta.protocol.wire.ValueMap;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,7 +12,7 @@ import java.util.TreeSet;
 /** Built-in functions of lists and maps. */
 final class ListBuiltins {
     /** So many elements are compared with each other sooner than sorted. */
-    private static final int FEW = 8;
+    private static final int FEW = 32;
 
     private ListBuiltins() {}
 
@@ -30,13 +29,19 @@ final class ListBuiltins {
     static Value filter(BuiltinNode call, Frame frame) {
         ValueList list = call.list(frame, 0);
         LambdaNode lambda = call.lambda(1);
-        List<Value> kept = new ArrayList<>(list.size());
+        Value[] kept = new Value[list.size()];
+        int count = 0;
         for (int i = 0; i < list.size(); i++) {
             if (lambda.bind(frame, list.get(i)).truth(frame)) {
-                kept.add(list.get(i));
+                kept[count++] = list.get(i);
             }
         }
-        return kept.size() == list.size() ? list : ValueList.of(kept);
+        return part(list, kept, count);
+    }
+
+    /** What is left of a list: the first so many of the elements that were kept, in their order. */
+    static ValueList part(ValueList whole, Value[] kept, int count) {
+        return count == whole.size() ? whole : ValueList.ofOwned(Arrays.copyOf(kept, count));
     }
 
     static Value find(BuiltinNode call, Frame frame) {
@@ -88,14 +93,11 @@ final class ListBuiltins {
     }
 
     static Value contains(BuiltinNode call, Frame frame) {
-        ValueList list = call.list(frame, 0);
-        Value sought = call.present(frame, 1);
-        for (int i = 0; i < list.size(); i++) {
-            if (list.get(i).equals(sought)) {
-                return Value.Bool.TRUE;
-            }
-        }
-        return Value.Bool.FALSE;
+        return has(call.list(frame, 0), call.present(frame, 1));
+    }
+
+    static Value has(ValueList list, Value sought) {
+        return TruthNode.boxed(list.indexOf(sought) >= 0);
     }
 
     static Value append(BuiltinNode call, Frame frame) {
@@ -105,12 +107,11 @@ final class ListBuiltins {
 
     /** A list with an element more, if the limits of values allow it. */
     static ValueList append(Node at, ValueList list, Value element) {
-        Value[] elements = new Value[list.size() + 1];
-        for (int i = 0; i < list.size(); i++) {
-            elements[i] = list.get(i);
+        try {
+            return list.followedBy(element);
+        } catch (IllegalArgumentException refusal) {
+            throw at.tooLarge(refusal);
         }
-        elements[list.size()] = element;
-        return CompositeNode.list(at, elements);
     }
 
     static ValueList concat(Node at, ValueList first, ValueList second) {
@@ -133,21 +134,21 @@ final class ListBuiltins {
     }
 
     static Value distinct(BuiltinNode call, Frame frame) {
-        return ValueList.of(distinct(call.list(frame, 0)));
+        return firsts(call.list(frame, 0));
     }
 
     /** First occurrences, in order. Equality is found by order, because peers could choose hash codes that collide. */
-    static List<Value> distinct(ValueList list) {
-        boolean few = list.size() <= FEW;
-        Set<Value> seen = new TreeSet<>();
-        List<Value> first = new ArrayList<>(list.size());
+    static ValueList firsts(ValueList list) {
+        Set<Value> seen = list.size() <= FEW ? null : new TreeSet<>();
+        Value[] kept = new Value[list.size()];
+        int count = 0;
         for (int i = 0; i < list.size(); i++) {
             Value element = list.get(i);
-            if (few ? !first.contains(element) : seen.add(element)) {
-                first.add(element);
+            if (seen == null ? list.indexOf(element) == i : seen.add(element)) {
+                kept[count++] = element;
             }
         }
-        return first;
+        return part(list, kept, count);
     }
 
     static Value take(BuiltinNode call, Frame frame) {
@@ -167,12 +168,24 @@ final class ListBuiltins {
             return ValueList.of(sorted);
         }
         LambdaNode lambda = call.lambda(1);
-        List<Keyed> keyed = new ArrayList<>(list.size());
-        for (int i = 0; i < list.size(); i++) {
-            keyed.add(new Keyed(lambda.bind(frame, list.get(i)).present(frame), list.get(i)));
+        Value[] keys = new Value[list.size()];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = lambda.bind(frame, list.get(i)).present(frame);
         }
-        keyed.sort(Comparator.comparing(Keyed::key));
-        return ValueList.of(keyed.stream().map(Keyed::element).toList());
+        return sortedBy(list, keys);
+    }
+
+    static Value sortedBy(ValueList list, Value[] keys) {
+        Keyed[] keyed = new Keyed[keys.length];
+        for (int i = 0; i < keys.length; i++) {
+            keyed[i] = new Keyed(keys[i], list.get(i));
+        }
+        Arrays.sort(keyed, (one, other) -> one.key().compareTo(other.key()));
+        Value[] sorted = new Value[keys.length];
+        for (int i = 0; i < keys.length; i++) {
+            sorted[i] = keyed[i].element();
+        }
+        return ValueList.ofOwned(sorted);
     }
 
     private record Keyed(Value key, Value element) {}

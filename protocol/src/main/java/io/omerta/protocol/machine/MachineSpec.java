@@ -7,9 +7,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The compiled machine of one role: immutable, shared by all its instances. */
@@ -18,7 +16,10 @@ public final class MachineSpec {
     private final RecordModel view;
     private final List<Trigger> triggers;
     private final MessageModel[] messages;
-    private final Map<String, Integer> messageNumbers = new LinkedHashMap<>();
+
+    /** Numbers of messages, each at the first free place from that of its name on; -1 where there is none. */
+    private final int[] messageNumbers;
+
     private final Configuration initial;
 
     final State[] states;
@@ -42,8 +43,10 @@ public final class MachineSpec {
         this.triggers = List.copyOf(triggers);
         this.locals = locals;
         this.messages = messages.toArray(MessageModel[]::new);
-        for (MessageModel message : messages) {
-            messageNumbers.put(message.name(), messageNumbers.size());
+        this.messageNumbers = new int[4 * Integer.highestOneBit(messages.size() + 1)];
+        Arrays.fill(messageNumbers, -1);
+        for (int number = 0; number < messages.size(); number++) {
+            messageNumbers[placeOf(messages.get(number))] = number;
         }
         Value[] store = new Value[model.variables().size()];
         Arrays.fill(store, Value.Absent.INSTANCE);
@@ -68,7 +71,7 @@ public final class MachineSpec {
      *     admission ensures; a message of another model is dropped
      */
     public Outcome step(Configuration configuration, MachineInput input, Surroundings surroundings) {
-        return Step.run(this, configuration, input, surroundings);
+        return new Stepper(Execution.ADAPTIVE).step(this, configuration, input, surroundings);
     }
 
     /**
@@ -85,18 +88,33 @@ public final class MachineSpec {
      *
      * @param at what a view that is too large for a value is a fault of
      */
-    Struct view(PeerId peer, Configuration configuration, Node at) {
+    Struct view(PeerId peer, Configuration configuration, int @Nullable [] visible, Node at) {
         Value[] fields = new Value[2 + configuration.store.length];
         fields[0] = states[configuration.state].name;
         fields[1] = peer;
-        System.arraycopy(configuration.store, 0, fields, 2, configuration.store.length);
+        System.arraycopy(
+                visible == null ? configuration.store : initial.store, 0, fields, 2, configuration.store.length);
+        if (visible != null) {
+            for (int slot : visible) {
+                fields[2 + slot] = configuration.store[slot];
+            }
+        }
         return CompositeNode.struct(at, view.shape(), fields);
     }
 
-    /** Number of a message, or -1 if it is not of this transaction. */
-    int messageNumber(MessageModel message) {
-        Integer number = messageNumbers.get(message.name());
-        return number != null && messages[number] == message ? number : -1;
+    /** Place of a message among those of the transaction, or -1 if it is not one of these very models. */
+    public int messageNumber(MessageModel message) {
+        return messageNumbers[placeOf(message)];
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private int placeOf(MessageModel message) {
+        int mask = messageNumbers.length - 1;
+        int place = message.name().hashCode() & mask;
+        while (messageNumbers[place] >= 0 && messages[messageNumbers[place]] != message) {
+            place = (place + 1) & mask;
+        }
+        return place;
     }
 
     /** A bit for each composition. */

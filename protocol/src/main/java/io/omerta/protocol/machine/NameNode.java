@@ -9,8 +9,14 @@ abstract class NameNode extends Node {
         super(span);
     }
 
+    /** What needs no local is asked of the node itself. */
+    @Override
+    void writeValue(Code code) {
+        code.constant(this).frame().call(getClass(), "value");
+    }
+
     static final class Constant extends NameNode {
-        private final Value value;
+        final Value value;
 
         Constant(Value value, Span span) {
             super(span);
@@ -20,6 +26,11 @@ abstract class NameNode extends Node {
         @Override
         Value value(Frame frame) {
             return value;
+        }
+
+        @Override
+        void writeValue(Code code) {
+            code.constant(value);
         }
     }
 
@@ -35,6 +46,11 @@ abstract class NameNode extends Node {
         Value value(Frame frame) {
             return frame.variable(slot);
         }
+
+        @Override
+        void writeValue(Code code) {
+            code.frame().push(slot).call(Frame.class, "variable");
+        }
     }
 
     static final class Local extends NameNode {
@@ -48,6 +64,11 @@ abstract class NameNode extends Node {
         @Override
         Value value(Frame frame) {
             return frame.locals[index];
+        }
+
+        @Override
+        void writeValue(Code code) {
+            code.local(index);
         }
     }
 
@@ -73,7 +94,11 @@ abstract class NameNode extends Node {
 
         @Override
         Value value(Frame frame) {
-            return frame.surroundings.self();
+            try {
+                return frame.surroundings.self();
+            } catch (UnanswerableException refusal) {
+                throw AnswerType.unanswerable(this, refusal);
+            }
         }
     }
 

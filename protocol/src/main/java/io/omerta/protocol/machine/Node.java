@@ -2,10 +2,12 @@ package io.omerta.protocol.machine;
 
 import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.wire.Value;
+import org.objectweb.asm.Label;
 
 /**
  * A compiled expression. Each node has three entry points, so that numbers and truth values pass between nodes unboxed;
- * a node overrides those that it can answer without making a {@link Value}.
+ * a node overrides those that it can answer without making a {@link Value}. For each of them it can write the
+ * instructions that do the same, see {@link Code}.
  */
 abstract class Node {
     final Span span;
@@ -19,32 +21,55 @@ abstract class Node {
 
     /** The value as a number: an integer, millionths of a fraction, milliseconds. A fault if it is {@code null}. */
     long number(Frame frame) {
-        Value value = value(frame);
-        if (value instanceof Value.Int integer) {
-            return integer.value();
-        }
-        if (value instanceof Value.Fixed fraction) {
-            return fraction.micros();
-        }
-        if (value instanceof Value.Timestamp time) {
-            return time.millis();
-        }
-        throw isNull();
+        return asNumber(value(frame), this);
     }
 
     /** The value as a truth value. A fault if it is {@code null}. */
     boolean truth(Frame frame) {
-        if (value(frame) instanceof Value.Bool bool) {
-            return bool.value();
-        }
-        throw isNull();
+        return asTruth(value(frame), this);
     }
 
     /** The value, which must not be {@code null}. */
     final Value present(Frame frame) {
-        Value value = value(frame);
+        return required(value(frame), this);
+    }
+
+    /** Writes what pushes {@link #value}. */
+    abstract void writeValue(Code code);
+
+    /** Writes what pushes {@link #number}. */
+    void writeNumber(Code code) {
+        code.value(this).constant(this).call(Node.class, "asNumber");
+    }
+
+    /** Writes what jumps if {@link #truth} is the given one. */
+    void writeJump(Code code, boolean when, Label target) {
+        code.value(this).constant(this).call(Node.class, "asTruth").jumpIf(when, target);
+    }
+
+    static long asNumber(Value value, Node at) {
+        if (value instanceof Value.Int integer) {
+            return integer.value();
+        }
+        if (value instanceof Value.Timestamp time) {
+            return time.millis();
+        }
+        if (value instanceof Value.Fixed fraction) {
+            return fraction.micros();
+        }
+        throw at.isNull();
+    }
+
+    static boolean asTruth(Value value, Node at) {
+        if (value instanceof Value.Bool bool) {
+            return bool.value();
+        }
+        throw at.isNull();
+    }
+
+    static Value required(Value value, Node at) {
         if (value instanceof Value.Absent) {
-            throw isNull();
+            throw at.isNull();
         }
         return value;
     }

@@ -8,22 +8,25 @@ import io.omerta.protocol.wire.ValueMap;
 
 /** Built-in functions of numbers, and those of sequences of any kind. */
 final class NumberBuiltins {
-    private static final long MILLIS_PER_SECOND = 1000;
+    static final long MILLIS_PER_SECOND = 1000;
 
     private NumberBuiltins() {}
 
     static Value length(BuiltinNode call, Frame frame) {
-        Value of = call.present(frame, 0);
+        return new Value.Int(lengthOf(call.present(frame, 0)));
+    }
+
+    static long lengthOf(Value of) {
         if (of instanceof ValueList list) {
-            return new Value.Int(list.size());
+            return list.size();
         }
         if (of instanceof ValueMap map) {
-            return new Value.Int(map.size());
+            return map.size();
         }
         if (of instanceof Text text) {
-            return new Value.Int(text.text().codePointCount(0, text.text().length()));
+            return text.text().codePointCount(0, text.text().length());
         }
-        return new Value.Int(((ByteString) of).length());
+        return ((ByteString) of).length();
     }
 
     static Value concat(BuiltinNode call, Frame frame) {

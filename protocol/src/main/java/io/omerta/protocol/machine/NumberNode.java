@@ -25,9 +25,36 @@ abstract class NumberNode extends Node {
     /** A number as a value of a numeric type. */
     static Value boxed(Type type, long number) {
         if (type == Type.Scalar.FIXED) {
-            return new Value.Fixed(number);
+            return fraction(number);
         }
-        return type == Type.Scalar.TIMESTAMP ? new Value.Timestamp(number) : new Value.Int(number);
+        return type == Type.Scalar.TIMESTAMP ? time(number) : integer(number);
+    }
+
+    /** Writes what makes the number on the stack a value of a numeric type. */
+    static void writeBoxing(Code code, Type type) {
+        code.call(
+                NumberNode.class,
+                type == Type.Scalar.FIXED ? "fraction" : type == Type.Scalar.TIMESTAMP ? "time" : "integer");
+    }
+
+    static Value integer(long number) {
+        return new Value.Int(number);
+    }
+
+    static Value fraction(long micros) {
+        return new Value.Fixed(micros);
+    }
+
+    static Value time(long millis) {
+        return new Value.Timestamp(millis);
+    }
+
+    @Override
+    abstract void writeNumber(Code code);
+
+    @Override
+    void writeValue(Code code) {
+        writeBoxing(code.number(this), type);
     }
 
     /** Two operands, evaluated from left to right. */
@@ -48,6 +75,11 @@ abstract class NumberNode extends Node {
         }
 
         abstract long compute(long a, long b);
+
+        @Override
+        void writeNumber(Code code) {
+            code.constant(this).number(left).number(right).call(getClass(), "compute");
+        }
     }
 
     static final class Sum extends Binary {
@@ -133,6 +165,11 @@ abstract class NumberNode extends Node {
         long number(Frame frame) {
             return Arithmetic.negation(this, operand.number(frame));
         }
+
+        @Override
+        void writeNumber(Code code) {
+            code.constant(this).number(operand).call(Arithmetic.class, "negation");
+        }
     }
 
     /** A time: the epoch is the least. */
@@ -146,7 +183,15 @@ abstract class NumberNode extends Node {
 
         @Override
         long number(Frame frame) {
-            long number = millis.number(frame);
+            return sinceEpoch(millis.number(frame));
+        }
+
+        @Override
+        void writeNumber(Code code) {
+            code.constant(this).number(millis).call(Time.class, "sinceEpoch");
+        }
+
+        long sinceEpoch(long number) {
             if (number < 0) {
                 throw fault(Fault.Kind.OVERFLOW, "the time lies " + number + " ms from the epoch, before it");
             }

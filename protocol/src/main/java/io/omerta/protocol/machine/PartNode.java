@@ -25,7 +25,19 @@ abstract class PartNode extends Node {
 
         @Override
         Value value(Frame frame) {
-            return ((Struct) target.present(frame)).get(place);
+            return of(target.value(frame), target, place);
+        }
+
+        @Override
+        void writeValue(Code code) {
+            code.value(target).constant(target).push(place).call(Field.class, "of");
+        }
+
+        static Value of(Value record, Node at, int place) {
+            if (record instanceof Struct struct) {
+                return struct.get(place);
+            }
+            throw at.isNull();
         }
     }
 
@@ -39,8 +51,16 @@ abstract class PartNode extends Node {
 
         @Override
         Value value(Frame frame) {
-            ValueList list = (ValueList) target.present(frame);
-            return list.get(requireIndex(this, index.number(frame), list.size()));
+            return of((ValueList) target.present(frame), index.number(frame));
+        }
+
+        @Override
+        void writeValue(Code code) {
+            code.constant(this).list(target).number(index).call(ListElement.class, "of");
+        }
+
+        Value of(ValueList list, long place) {
+            return list.get(requireIndex(this, place, list.size()));
         }
     }
 
@@ -55,8 +75,16 @@ abstract class PartNode extends Node {
 
         @Override
         Value value(Frame frame) {
-            ValueMap map = (ValueMap) target.present(frame);
-            Value value = map.get(key.present(frame));
+            return of(target.present(frame), key.present(frame));
+        }
+
+        @Override
+        void writeValue(Code code) {
+            code.present(target).present(key).call(MapElement.class, "of");
+        }
+
+        static Value of(Value map, Value key) {
+            Value value = ((ValueMap) map).get(key);
             return value == null ? Value.Absent.INSTANCE : value;
         }
     }

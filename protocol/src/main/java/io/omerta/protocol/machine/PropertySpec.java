@@ -5,9 +5,10 @@ import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.language.model.ParameterModel;
 import io.omerta.protocol.language.model.PropertyModel;
 import io.omerta.protocol.wire.Value;
-import java.util.ArrayList;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A compiled property of all machines of a session together. */
 public final class PropertySpec {
@@ -26,13 +27,13 @@ public final class PropertySpec {
 
     private final PropertyModel model;
     private final long deadlineMillis;
-    private final Node condition;
+    private final Expression condition;
     private final List<MachineSpec> machines;
 
     private PropertySpec(PropertyModel model, long deadlineMillis, Node condition, List<MachineSpec> machines) {
         this.model = model;
         this.deadlineMillis = deadlineMillis;
-        this.condition = condition;
+        this.condition = Expression.condition(condition);
         this.machines = machines;
     }
 
@@ -65,9 +66,24 @@ public final class PropertySpec {
      * @param verifier for {@code VERIFY} and {@code SIGNED_BY}
      */
     public Verdict evaluate(Map<String, List<Instance>> instances, Hasher hasher, Verifier verifier) {
+        return evaluate(instances, hasher, verifier, Execution.ADAPTIVE, null);
+    }
+
+    /**
+     * Like the other one, for those who know what the property looks at.
+     *
+     * @param visible for each role, in declared order, the places of the only variables that are read; null for all
+     */
+    public Verdict evaluate(
+            Map<String, List<Instance>> instances,
+            Hasher hasher,
+            Verifier verifier,
+            Execution execution,
+            int @Nullable [][] visible) {
         Value[] locals = new Value[model.locals()];
         try {
-            Frame frame = new Frame(new Evidence(hasher, verifier), new Value[0], locals, views(instances));
+            Frame frame = new Frame(
+                    execution, new Evidence(hasher, verifier), new Value[0], locals, new Views(instances, visible));
             return condition.truth(frame) ? HOLDS : VIOLATED;
         } catch (EvaluationFault evaluation) {
             return new Verdict.Undefined(evaluation.fault());
@@ -80,15 +96,36 @@ public final class PropertySpec {
         return new Verdict.Undefined(new Fault(kind, model.span(), String.valueOf(cause.getMessage())));
     }
 
-    private List<Value> views(Map<String, List<Instance>> instances) {
-        List<Value> views = new ArrayList<>(machines.size());
-        for (MachineSpec machine : machines) {
-            List<Value> ofRole = new ArrayList<>();
-            for (Instance instance : instances.getOrDefault(machine.model().name(), List.of())) {
-                ofRole.add(instance.view(machine, condition));
-            }
-            views.add(CompositeNode.list(condition, ofRole.toArray(Value[]::new)));
+    /** The instances of each role as a value, made when the property asks for that role. */
+    private final class Views extends AbstractList<Value> {
+        private final Map<String, List<Instance>> instances;
+        private final int @Nullable [][] visible;
+        private final @Nullable Value[] made = new Value[machines.size()];
+
+        Views(Map<String, List<Instance>> instances, int @Nullable [][] visible) {
+            this.instances = instances;
+            this.visible = visible;
         }
-        return views;
+
+        @Override
+        public Value get(int role) {
+            Value list = made[role];
+            if (list == null) {
+                MachineSpec machine = machines.get(role);
+                List<Instance> ofRole = instances.getOrDefault(machine.model().name(), List.of());
+                Value[] views = new Value[ofRole.size()];
+                for (int i = 0; i < views.length; i++) {
+                    views[i] = ofRole.get(i).view(machine, visible == null ? null : visible[role], condition.node);
+                }
+                list = CompositeNode.list(condition.node, views);
+                made[role] = list;
+            }
+            return list;
+        }
+
+        @Override
+        public int size() {
+            return made.length;
+        }
     }
 }

@@ -8,7 +8,6 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
-import io.omerta.protocol.wire.Value;
 import java.util.List;
 
 /**
@@ -40,12 +39,11 @@ public final class SignedBody {
 
     /** The payload with its signature. */
     Struct sign(Struct content, Signature signature, Node at) {
-        Value[] values = new Value[place + 1];
-        for (int i = 0; i < place; i++) {
-            values[i] = content.get(i);
+        try {
+            return content.followedBy(signature, signed);
+        } catch (IllegalArgumentException refusal) {
+            throw at.tooLarge(refusal);
         }
-        values[place] = signature;
-        return CompositeNode.struct(at, signed, values);
     }
 
     /** Whether a payload of the message's type has the signature of a peer. */

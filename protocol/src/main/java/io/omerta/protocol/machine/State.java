@@ -19,22 +19,22 @@ final class State {
     final Value.EnumMember name;
 
     /** Automatic transitions and collects, in declared order. */
-    final Transition[] autos;
+    final Choice autos;
 
     /** Whether all of {@link #autos} are collects, so that without a quorum none can be taken. */
     final boolean onlyCollects;
 
     /** Without collects, by number of the message. */
-    final Transition[][] onMessage;
+    final Choice[] onMessage;
 
     /** By number of the message. */
     final Transition[][] collects;
 
     /** By number of the trigger. */
-    final Transition[][] onTrigger;
+    final Choice[] onTrigger;
 
     /** In the order in which expired ones are tried: by delay, then as declared. */
-    final Transition[] timeouts;
+    final Choice timeouts;
 
     /** A bit for each of its timers. */
     final long timers;
@@ -54,12 +54,12 @@ final class State {
             Unmatched[] unmatched,
             Composition[] compositions) {
         this.name = name;
-        this.autos = autos;
+        this.autos = new Choice(autos);
         this.onlyCollects = Arrays.stream(autos).allMatch(auto -> auto.collect != null);
-        this.onMessage = onMessage;
+        this.onMessage = choices(onMessage);
         this.collects = collects;
-        this.onTrigger = onTrigger;
-        this.timeouts = timeouts;
+        this.onTrigger = choices(onTrigger);
+        this.timeouts = new Choice(timeouts);
         this.timers = Arrays.stream(timeouts)
                 .mapToLong(timeout -> 1L << timeout.timer)
                 .reduce(0, (a, b) -> a | b);
@@ -67,8 +67,15 @@ final class State {
         this.compositions = compositions;
     }
 
+    private static Choice[] choices(Transition[][] byInput) {
+        Choice none = new Choice(new Transition[0]);
+        return Arrays.stream(byInput)
+                .map(transitions -> transitions.length == 0 ? none : new Choice(transitions))
+                .toArray(Choice[]::new);
+    }
+
     /** Whether it has a transition or a collect for a message. */
     boolean awaits(int message) {
-        return onMessage[message].length > 0 || collects[message].length > 0;
+        return !onMessage[message].isEmpty || collects[message].length > 0;
     }
 }

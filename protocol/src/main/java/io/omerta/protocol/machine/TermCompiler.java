@@ -142,7 +142,8 @@ final class TermCompiler {
             return new CallNode.Native(call.function(), compileAll(call.arguments()), call.span());
         }
         Term.CallBuiltin call = (Term.CallBuiltin) term;
-        return new BuiltinNode(Builtins.computation(call), compileAll(call.arguments()), call.type(), call.span());
+        return new BuiltinNode(
+                call.builtin(), Builtins.computation(call), compileAll(call.arguments()), call.type(), call.span());
     }
 
     private Node binary(Term.Binary term) {

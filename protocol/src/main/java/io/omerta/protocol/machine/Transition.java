@@ -18,7 +18,7 @@ final class Transition {
 
     final Branch then;
     final @Nullable Branch otherwise;
-    private final @Nullable Node guard;
+    final @Nullable Node guard;
 
     Transition(
             TransitionModel model,
@@ -35,34 +35,9 @@ final class Transition {
         this.otherwise = otherwise;
     }
 
-    /** Whether it can be taken at all: whether its quorum is reached, if it needs one. */
+    /** Whether it can be taken at all: whether its quorum is reached or its timer has run out, if it needs that. */
     boolean isCandidate(Frame frame) {
-        return collect == null || collect.isReached(frame);
-    }
-
-    boolean isGuardTrue(Frame frame) {
-        return guard == null || guard.truth(frame);
-    }
-
-    /**
-     * The branch to take, or null if none can be: that of the first candidate whose guard is true, else the first {@code
-     * else}.
-     *
-     * @param transitions those on one event, in the order in which they are tried
-     */
-    static @Nullable Branch choose(Transition[] transitions, Frame frame) {
-        Branch fallback = null;
-        for (Transition transition : transitions) {
-            if (transition.isCandidate(frame)) {
-                if (transition.isGuardTrue(frame)) {
-                    return transition.then;
-                }
-                if (fallback == null) {
-                    fallback = transition.otherwise;
-                }
-            }
-        }
-        return fallback;
+        return collect != null ? collect.isReached(frame) : timer == NO_TIMER || (frame.expired & 1L << timer) != 0;
     }
 
     /** What taking a transition does. */
@@ -80,6 +55,23 @@ final class Transition {
             this.actions = actions;
             this.timer = timer;
             this.moved = moved;
+        }
+
+        /** Runs its actions, and gives itself. */
+        Branch run(Frame frame) {
+            frame.add(moved);
+            for (Action action : actions) {
+                action.run(frame);
+            }
+            return this;
+        }
+
+        void write(Code code) {
+            code.frame().constant(moved).call(Frame.class, "add");
+            for (Action action : actions) {
+                action.write(code);
+            }
+            code.constant(this).leave();
         }
     }
 }

@@ -92,9 +92,10 @@ final class ChainFollowing {
 
     /** Whether all is known that a message of a session names; else it waits until it is, or is refused for want of room. */
     boolean isReady(Input.MessageReceived message, Surroundings peer) {
-        List<Checkpoint> missing = HeldMessages.chains(message.payload()).stream()
-                .filter(chain -> !isKnown(chain))
-                .toList();
+        List<Checkpoint> named = HeldMessages.chains(message.parcel());
+        List<Checkpoint> missing = named.isEmpty()
+                ? named
+                : named.stream().filter(chain -> !isKnown(chain)).toList();
         if (missing.isEmpty()) {
             return true;
         }

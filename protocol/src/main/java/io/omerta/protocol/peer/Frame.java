@@ -2,15 +2,20 @@ package io.omerta.protocol.peer;
 
 import io.omerta.protocol.chain.ChainSegment;
 import io.omerta.protocol.envelope.Envelope;
+import io.omerta.protocol.host.Parcel;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A message as it travels between two peers: one byte that says what it is, and the payload. See
  * {@code protocol/docs/encoding.md}.
  *
- * @param payload not looked at
+ * @param content not looked at
  */
-public record Frame(Kind kind, byte[] payload) {
+public record Frame(Kind kind, Parcel content) {
+    private static final List<Kind> KINDS = List.of(Kind.values());
+
     /** What a payload is. */
     public enum Kind {
         /** The envelope of a session's message. */
@@ -35,10 +40,11 @@ public record Frame(Kind kind, byte[] payload) {
         }
 
         byte[] frame(byte[] payload) {
-            byte[] frame = new byte[1 + payload.length];
-            frame[0] = tag;
-            System.arraycopy(payload, 0, frame, 1, payload.length);
-            return frame;
+            return frame(new Parcel.Bytes(payload)).bytes();
+        }
+
+        Parcel frame(Parcel payload) {
+            return new Parcel.Tagged(tag, payload);
         }
     }
 
@@ -55,13 +61,29 @@ public record Frame(Kind kind, byte[] payload) {
 
     /** The frame that bytes are, or null if they are none: empty, of an unknown kind, or longer than their kind may be. */
     static @Nullable Frame parse(byte[] bytes) {
-        for (Kind kind : Kind.values()) {
-            if (bytes.length > 0 && bytes[0] == kind.tag && bytes.length - 1 <= kind.payloadBytesMax) {
-                byte[] payload = new byte[bytes.length - 1];
-                System.arraycopy(bytes, 1, payload, 0, payload.length);
-                return new Frame(kind, payload);
+        Kind kind = bytes.length == 0 ? null : kind(bytes[0], bytes.length - 1);
+        return kind == null ? null : new Frame(kind, new Parcel.Bytes(Arrays.copyOfRange(bytes, 1, bytes.length)));
+    }
+
+    /** Like {@link #parse}, without the bytes if it was made as a frame. */
+    static @Nullable Frame of(Parcel parcel) {
+        if (!(parcel instanceof Parcel.Tagged tagged)) {
+            return parse(parcel.bytes());
+        }
+        Kind kind = kind(tagged.tag(), tagged.content().length());
+        return kind == null ? null : new Frame(kind, tagged.content());
+    }
+
+    private static @Nullable Kind kind(byte tag, int payloadBytes) {
+        for (int i = 0; i < KINDS.size(); i++) {
+            if (KINDS.get(i).tag == tag && payloadBytes <= KINDS.get(i).payloadBytesMax) {
+                return KINDS.get(i);
             }
         }
         return null;
+    }
+
+    public byte[] payload() {
+        return content.bytes();
     }
 }

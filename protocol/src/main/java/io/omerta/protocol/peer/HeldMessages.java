@@ -3,7 +3,9 @@ package io.omerta.protocol.peer;
 import io.omerta.protocol.chain.ChainReference;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.envelope.Envelope;
+import io.omerta.protocol.envelope.SealedMessage;
 import io.omerta.protocol.host.Input;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
 import io.omerta.protocol.wire.Decoded;
@@ -32,6 +34,15 @@ final class HeldMessages {
     private final List<Held> held = new ArrayList<>();
 
     /** The chains that a message to a session names instead of carrying them; none for nearly all. */
+    static List<Checkpoint> chains(Parcel parcel) {
+        if (!(parcel instanceof SealedMessage sealed)) {
+            return chains(parcel.bytes());
+        }
+        List<Checkpoint> chains = new ArrayList<>();
+        find(sealed.body(), chains);
+        return chains;
+    }
+
     static List<Checkpoint> chains(byte[] payload) {
         if (!hasMark(payload)) {
             return List.of();
@@ -65,7 +76,9 @@ final class HeldMessages {
                 chains.add(reference.head());
             }
         } else if (value instanceof Struct struct) {
-            struct.values().forEach(part -> find(part, chains));
+            for (int i = 0; i < struct.size(); i++) {
+                find(struct.get(i), chains);
+            }
         } else if (value instanceof ValueList list) {
             list.elements().forEach(part -> find(part, chains));
         }

@@ -18,6 +18,7 @@ import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionHost;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.Fingerprint;
@@ -121,9 +122,14 @@ public final class Peer implements Machine {
 
     /** @param senses what the machines of sessions are told in place of what the peer knows, for peers that lie */
     public Peer(Setup setup, PeerObserver observer, UnaryOperator<NativeLibrary> senses) {
+        this(setup, observer, senses, Programs.of(setup.transactions(), setup.identity()));
+    }
+
+    /** @param programs of the peer's transactions, which it may share with peers of its thread that have the same terms */
+    public Peer(Setup setup, PeerObserver observer, UnaryOperator<NativeLibrary> senses, Programs programs) {
         this.limits = setup.limits();
         this.observer = observer;
-        this.parts = new PeerParts(setup, observer, senses);
+        this.parts = new PeerParts(setup, observer, senses, programs);
     }
 
     /** The own chain as it is now. */
@@ -277,14 +283,14 @@ public final class Peer implements Machine {
     }
 
     private void receive(Input.MessageReceived message, PeerTurn turn) {
-        Frame frame = Frame.parse(message.payload());
+        Frame frame = Frame.of(message.parcel());
         if (frame == null) {
             observer.refused(PeerRefusal.NO_FRAME, message.payload().length + " bytes");
             return;
         }
         if (frame.kind() == Frame.Kind.SESSION) {
             // Envelopes are signed: whom the link is with does not matter.
-            Input.MessageReceived ofSession = new Input.MessageReceived(message.from(), frame.payload());
+            Input.MessageReceived ofSession = new Input.MessageReceived(message.from(), frame.content());
             if (parts.following.isReady(ofSession, turn)) {
                 parts.sessions.on(turn.nowNanos, ofSession, turn.ofSessions());
             }

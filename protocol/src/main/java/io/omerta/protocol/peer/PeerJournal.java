@@ -1,5 +1,6 @@
 package io.omerta.protocol.peer;
 
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -39,10 +40,11 @@ record PeerJournal(
         }
 
         byte[] entry(byte[] content) {
-            byte[] entry = new byte[1 + content.length];
-            entry[0] = tag;
-            System.arraycopy(content, 0, entry, 1, content.length);
-            return entry;
+            return entry(new Parcel.Bytes(content)).bytes();
+        }
+
+        Parcel entry(Parcel content) {
+            return new Parcel.Tagged(tag, content);
         }
     }
 

@@ -62,7 +62,7 @@ final class PeerParts {
 
     final Checkups checkups;
 
-    PeerParts(Peer.Setup setup, PeerObserver observer, UnaryOperator<NativeLibrary> senses) {
+    PeerParts(Peer.Setup setup, PeerObserver observer, UnaryOperator<NativeLibrary> senses, Programs programs) {
         NodeIdentity identity = setup.identity();
         PeerLimits limits = setup.limits();
         List<ResultForm> forms = ResultForms.of(setup.transactions());
@@ -107,7 +107,7 @@ final class PeerParts {
         this.sessionSetup = new SessionHost.Setup(
                 identity,
                 setup.chain(),
-                programs(setup),
+                underTerms(programs, setup),
                 setup.addresses(),
                 knowledge,
                 trust,
@@ -126,8 +126,7 @@ final class PeerParts {
     }
 
     /** With money of version 2, sessions of version 1 only end. */
-    private static Programs programs(Peer.Setup setup) {
-        Programs programs = Programs.of(setup.transactions(), setup.identity());
+    private static Programs underTerms(Programs programs, Peer.Setup setup) {
         return setup.money()
                 .map(money -> programs.overFrom(money.fromMillis(), BEGINNING_OF_VERSION_1))
                 .orElse(programs);

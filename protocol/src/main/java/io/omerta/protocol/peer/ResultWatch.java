@@ -15,9 +15,10 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Set;
 
 /** Finds in what a peer's sessions send and receive the results that everybody is told. Passes on what it sees. */
 final class ResultWatch implements SessionObserver {
@@ -26,7 +27,7 @@ final class ResultWatch implements SessionObserver {
 
     private final ItemRules rules;
     private final SessionObserver next;
-    private final TreeSet<String> messages = new TreeSet<>();
+    private final Set<String> messages = new LinkedHashSet<>();
     private final List<GossipItem> found = new ArrayList<>();
     private final LinkedHashMap<Hash, Struct> locks = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
@@ -45,6 +46,9 @@ final class ResultWatch implements SessionObserver {
 
     /** What was found since this was asked last, each once; not verified. */
     List<GossipItem> takeFound() {
+        if (found.isEmpty()) {
+            return List.of();
+        }
         List<GossipItem> taken = found.stream().distinct().toList();
         found.clear();
         return taken;
@@ -63,6 +67,19 @@ final class ResultWatch implements SessionObserver {
 
     @Override
     public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
+        stepsOf(session).stepped(input, outcome);
+    }
+
+    @Override
+    public Steps stepsOf(SessionKey session) {
+        Steps steps = next.stepsOf(session);
+        return (input, outcome) -> {
+            look(input, outcome);
+            steps.stepped(input, outcome);
+        };
+    }
+
+    private void look(MachineInput input, Outcome outcome) {
         if (input instanceof MachineInput.Received received) {
             look(received.message().name(), received.body());
         }
@@ -71,7 +88,6 @@ final class ResultWatch implements SessionObserver {
                 look(send.message().name(), send.body());
             }
         }
-        next.stepped(session, input, outcome);
     }
 
     private void look(String message, Struct body) {
@@ -83,6 +99,11 @@ final class ResultWatch implements SessionObserver {
     @Override
     public void refused(SessionRefusal reason, String detail) {
         next.refused(reason, detail);
+    }
+
+    @Override
+    public void refused(SessionRefusal reason, SessionKey session) {
+        next.refused(reason, session);
     }
 
     @Override

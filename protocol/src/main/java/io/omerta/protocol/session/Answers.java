@@ -16,6 +16,9 @@ final class Answers {
     private static final StructShape GIVEN = StructShape.of("GIVEN", "answer");
     private static final StructShape REFUSED = StructShape.of("REFUSED", "reason");
 
+    /** Answers that are asked for and not kept, where there is no journal. */
+    static final Answers UNKEPT = new Answers(null);
+
     private final List<Value> heard = new ArrayList<>();
     private final @Nullable Iterator<Value> earlier;
 
@@ -40,6 +43,9 @@ final class Answers {
 
     /** The answer of a source, or the one that it gave when the input was taken first. */
     Value answer(Supplier<Value> source) {
+        if (this == UNKEPT) {
+            return source.get();
+        }
         Value entry = earlier == null ? ask(source) : earlier.next();
         heard.add(entry);
         Struct struct = (Struct) entry;

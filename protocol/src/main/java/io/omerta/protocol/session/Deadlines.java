@@ -10,48 +10,51 @@ final class Deadlines {
         void visit(int timer, long deadlineNanos);
     }
 
-    /** In rising order. */
-    private int[] timers = {};
+    /** A bit for each timer. */
+    private long armed;
 
-    private long[] nanos = {};
+    /** In the order of the timers. */
+    private long[] nanos = new long[2];
 
     void arm(int timer, long deadlineNanos) {
-        int place = Arrays.binarySearch(timers, timer);
-        if (place >= 0) {
-            nanos[place] = deadlineNanos;
-            return;
+        int place = place(timer);
+        if (!isArmed(timer)) {
+            int count = Long.bitCount(armed);
+            if (count == nanos.length) {
+                nanos = Arrays.copyOf(nanos, 2 * count);
+            }
+            for (int i = count; i > place; i--) {
+                nanos[i] = nanos[i - 1];
+            }
+            armed |= 1L << timer;
         }
-        int at = -place - 1;
-        int[] more = new int[timers.length + 1];
-        long[] moreNanos = new long[more.length];
-        System.arraycopy(timers, 0, more, 0, at);
-        System.arraycopy(nanos, 0, moreNanos, 0, at);
-        more[at] = timer;
-        moreNanos[at] = deadlineNanos;
-        System.arraycopy(timers, at, more, at + 1, timers.length - at);
-        System.arraycopy(nanos, at, moreNanos, at + 1, timers.length - at);
-        timers = more;
-        nanos = moreNanos;
+        nanos[place] = deadlineNanos;
     }
 
     /** Forgets a timer; false if it was not armed. */
     boolean disarm(int timer) {
-        int place = Arrays.binarySearch(timers, timer);
-        if (place < 0) {
+        if (!isArmed(timer)) {
             return false;
         }
-        int[] fewer = Arrays.copyOf(timers, timers.length - 1);
-        long[] fewerNanos = Arrays.copyOf(nanos, fewer.length);
-        System.arraycopy(timers, place + 1, fewer, place, fewer.length - place);
-        System.arraycopy(nanos, place + 1, fewerNanos, place, fewer.length - place);
-        timers = fewer;
-        nanos = fewerNanos;
+        armed &= ~(1L << timer);
+        for (int i = place(timer); i < Long.bitCount(armed); i++) {
+            nanos[i] = nanos[i + 1];
+        }
         return true;
     }
 
     void forEach(Visitor visitor) {
-        for (int i = 0; i < timers.length; i++) {
-            visitor.visit(timers[i], nanos[i]);
+        for (long left = armed; left != 0; left &= left - 1) {
+            int timer = Long.numberOfTrailingZeros(left);
+            visitor.visit(timer, nanos[place(timer)]);
         }
+    }
+
+    private boolean isArmed(int timer) {
+        return timer >= 0 && timer < Long.SIZE && (armed >>> timer & 1) != 0;
+    }
+
+    private int place(int timer) {
+        return Long.bitCount(armed & ((1L << timer) - 1));
     }
 }

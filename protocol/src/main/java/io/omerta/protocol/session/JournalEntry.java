@@ -1,6 +1,7 @@
 package io.omerta.protocol.session;
 
 import io.omerta.protocol.host.Input;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
 import io.omerta.protocol.wire.CanonicalEncoder;
@@ -19,24 +20,41 @@ import java.util.List;
  * @param input other than a start
  * @param answers see {@link Answers#heard}
  */
-record JournalEntry(long nowNanos, Input input, List<Value> answers) {
+record JournalEntry(long nowNanos, Input input, List<Value> answers) implements Parcel {
     private static final StructShape MESSAGE = StructShape.of("MESSAGE", "now", "answers", "from", "payload");
     private static final StructShape TIMER = StructShape.of("TIMER", "now", "answers", "timer");
     private static final StructShape COMMAND = StructShape.of("COMMAND", "now", "answers", "name", "argument");
 
-    byte[] encode() {
+    private static final ByteString NO_BYTES = ByteString.of(new byte[0]);
+
+    @Override
+    public int length() {
+        int without = toStruct(NO_BYTES).encodedBytes();
+        return input instanceof Input.MessageReceived message
+                ? without
+                        - NO_BYTES.encodedBytes()
+                        + ByteString.encodedBytes(message.parcel().length())
+                : without;
+    }
+
+    @Override
+    public byte[] bytes() {
+        return CanonicalEncoder.encode(toStruct(
+                input instanceof Input.MessageReceived message ? ByteString.ofOwned(message.payload()) : NO_BYTES));
+    }
+
+    private Struct toStruct(ByteString payload) {
         Value now = new Value.Int(nowNanos);
         Value heard = ValueList.of(answers);
         if (input instanceof Input.MessageReceived message) {
-            return CanonicalEncoder.encode(Struct.of(
-                    MESSAGE, now, heard, new Value.Int(message.from()), ByteString.ofOwned(message.payload())));
+            return Struct.ofOwned(MESSAGE, now, heard, new Value.Int(message.from()), payload);
         }
         if (input instanceof Input.TimerFired timer) {
-            return CanonicalEncoder.encode(Struct.of(TIMER, now, heard, new Value.Int(timer.timer())));
+            return Struct.ofOwned(TIMER, now, heard, new Value.Int(timer.timer()));
         }
         if (input instanceof Input.Command command) {
-            return CanonicalEncoder.encode(
-                    Struct.of(COMMAND, now, heard, new Text(command.name()), ByteString.ofOwned(command.argument())));
+            return Struct.ofOwned(
+                    COMMAND, now, heard, new Text(command.name()), ByteString.ofOwned(command.argument()));
         }
         throw new IllegalArgumentException("a start is no input to be taken again");
     }

@@ -20,6 +20,7 @@ import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -60,7 +61,7 @@ final class NodeSurroundings implements Surroundings {
 
     @Override
     public Hash session() {
-        return session.key.session();
+        return session.id;
     }
 
     @Override
@@ -71,12 +72,11 @@ final class NodeSurroundings implements Surroundings {
     /** Derived from the node's secret, so that they are the same when the input is taken again. */
     @Override
     public ByteString randomBytes(int count) {
-        byte[] bytes = new byte[count];
+        byte[] bytes = new byte[(count + Hash.BYTES - 1) / Hash.BYTES * Hash.BYTES];
         for (int at = 0; at < count; at += Hash.BYTES) {
-            byte[] block = nextNonce().toByteArray();
-            System.arraycopy(block, 0, bytes, at, Math.min(block.length, count - at));
+            nextNonce().copyTo(bytes, at);
         }
-        return ByteString.of(bytes);
+        return ByteString.ofOwned(bytes.length == count ? bytes : Arrays.copyOf(bytes, count));
     }
 
     private Hash nextNonce() {
@@ -84,7 +84,7 @@ final class NodeSurroundings implements Surroundings {
                 .hasher()
                 .hash(
                         NONCE,
-                        ValueList.of(
+                        ValueList.ofOwned(
                                 node.identity().secret(),
                                 new Text(session.key.transaction()),
                                 session.key.session(),

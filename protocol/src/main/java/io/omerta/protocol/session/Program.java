@@ -3,47 +3,72 @@ package io.omerta.protocol.session;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.envelope.Admission;
+import io.omerta.protocol.envelope.Form;
 import io.omerta.protocol.envelope.KnownPayloads;
-import io.omerta.protocol.language.model.ActorModel;
+import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.TransactionSpec;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction that a node takes part in, with what guards each of its roles. */
 final class Program {
     /** What runs in one role. */
-    record Part(TransactionSpec transaction, MachineSpec machine, Admission admission) {
-        String role() {
-            return machine.model().name();
-        }
-    }
+    record Part(Program program, String role, MachineSpec machine, Admission admission) {}
 
-    private final Map<String, Part> parts = new LinkedHashMap<>();
+    final String id;
+
+    /** In declared order of the roles. */
+    final Part[] parts;
+
+    /** From when on no machine of it begins. */
+    long overFromMillis = Long.MAX_VALUE;
+
+    private final List<MessageModel> messages;
+    private final @Nullable Form[] forms;
 
     Program(TransactionSpec transaction, Hasher hasher, Verifier verifier, int payloadsMax) {
         KnownPayloads known = new KnownPayloads(payloadsMax);
-        for (ActorModel actor : transaction.model().actors()) {
-            parts.put(
-                    actor.name(),
-                    new Part(
-                            transaction,
-                            transaction.machine(actor.name()),
-                            new Admission(transaction, actor.name(), hasher, verifier, known)));
-        }
+        // Names are compared with each other and with literals for every message: the same object is equal at once.
+        this.id = transaction.model().id().intern();
+        this.messages = transaction.model().messages();
+        this.forms = new Form[messages.size()];
+        this.parts = transaction.machines().stream()
+                .map(machine -> {
+                    String role = machine.model().name().intern();
+                    return new Part(this, role, machine, new Admission(transaction, role, hasher, verifier, known));
+                })
+                .toArray(Part[]::new);
     }
 
     /** What runs in a role, or null if there is no such role. */
     @Nullable
     Part part(String role) {
-        return parts.get(role);
+        for (Part part : parts) {
+            if (part.role.equals(role)) {
+                return part;
+            }
+        }
+        return null;
     }
 
-    /** In declared order of the roles. */
-    Collection<Part> parts() {
-        return Collections.unmodifiableCollection(parts.values());
+    int messages() {
+        return forms.length;
+    }
+
+    /** How a message is addressed, by its number. */
+    Form form(int number) {
+        Form form = forms[number];
+        if (form == null) {
+            MessageModel message = messages.get(number);
+            form = new Form(
+                    id,
+                    message,
+                    message.hasSeveralRecipients()
+                            ? MessageModel.EVERYONE
+                            : message.recipients().get(0).intern());
+            forms[number] = form;
+        }
+        return form;
     }
 }

@@ -4,7 +4,11 @@ import io.omerta.protocol.account.ChainStates;
 import io.omerta.protocol.account.ChainTrust;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
-import io.omerta.protocol.envelope.Correspondence;
+import io.omerta.protocol.envelope.Envelope;
+import io.omerta.protocol.envelope.EnvelopeWriter;
+import io.omerta.protocol.envelope.Mail;
+import io.omerta.protocol.envelope.SealedMessage;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.TransactionSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,28 +28,29 @@ public final class Programs {
 
     private final Map<String, Program> programs = new LinkedHashMap<>();
     private final SegmentReader segments;
-    private final Correspondence correspondence;
+    private final EnvelopeWriter writer;
     private final int segmentsMax;
-    private final Map<String, Long> overFromMillis = new LinkedHashMap<>();
+    private Engine engine = Engine.FAST;
+    private @Nullable Turn spare;
     private @Nullable ChainStates states;
 
-    private Programs(SegmentReader segments, Correspondence correspondence, int segmentsMax) {
-        this.segments = segments;
-        this.correspondence = correspondence;
+    private Programs(Hasher hasher, Verifier verifier, int segmentsMax) {
+        this.segments = new SegmentReader(hasher, verifier, segmentsMax);
+        this.writer = new EnvelopeWriter(hasher);
         this.segmentsMax = segmentsMax;
     }
 
     /**
      * @param transactions each id once
      * @param segmentsMax chains that are remembered, at least 1
-     * @param messagesMax messages that nodes which share this remember of each other's, a power of two
+     * @param messagesMax payloads that nodes which share this remember of those that came as bytes, a power of two
      */
     public static Programs of(
             List<TransactionSpec> transactions, Hasher hasher, Verifier verifier, int segmentsMax, int messagesMax) {
-        Programs made = new Programs(
-                new SegmentReader(hasher, verifier, segmentsMax), new Correspondence(messagesMax), segmentsMax);
+        Programs made = new Programs(hasher, verifier, segmentsMax);
         for (TransactionSpec transaction : transactions) {
-            made.programs.put(transaction.model().id(), new Program(transaction, hasher, verifier, messagesMax));
+            Program program = new Program(transaction, hasher, verifier, messagesMax);
+            made.programs.put(program.id, program);
         }
         return made;
     }
@@ -60,13 +65,42 @@ public final class Programs {
      * what follows from them in other transactions begins as before.
      */
     public Programs overFrom(long timeMillis, List<String> transactions) {
-        transactions.forEach(transaction -> overFromMillis.put(transaction, timeMillis));
+        for (Program program : programs.values()) {
+            if (transactions.contains(program.id)) {
+                program.overFromMillis = timeMillis;
+            }
+        }
         return this;
     }
 
-    boolean isOver(String transaction, long nowMillis) {
-        Long from = overFromMillis.get(transaction);
-        return from != null && nowMillis >= from;
+    /** The same, run by another engine than {@link Engine#FAST}. */
+    public Programs runBy(Engine other) {
+        engine = other;
+        spare = null;
+        return this;
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    /** What a parcel holds, or null if it is no envelope. */
+    @Nullable
+    Mail open(Parcel parcel) {
+        return engine != Engine.REFERENCE && parcel instanceof SealedMessage sealed
+                ? sealed
+                : Envelope.parse(parcel.bytes());
+    }
+
+    /** A turn that nobody else has until it is given back. */
+    Turn borrowTurn() {
+        Turn turn = spare == null ? new Turn(engine.execution()) : spare;
+        spare = null;
+        return turn;
+    }
+
+    void giveBack(Turn turn) {
+        spare = turn;
     }
 
     /** A transaction by its id, or null if nodes do not take part in it. */
@@ -75,8 +109,8 @@ public final class Programs {
         return programs.get(transaction);
     }
 
-    Correspondence correspondence() {
-        return correspondence;
+    EnvelopeWriter writer() {
+        return writer;
     }
 
     /** What chains say by a trust, which nodes that share this have in common. */

@@ -1,16 +1,14 @@
 package io.omerta.protocol.session;
 
-import io.omerta.protocol.envelope.Correspondence;
 import io.omerta.protocol.envelope.ReplayWindow;
-import io.omerta.protocol.envelope.Sealing;
-import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.util.Arrays;
 
 /** One machine of a node with what its host keeps for it. */
 final class Session {
     final SessionKey key;
+    final Hash id;
     final Program.Part part;
 
     /** Who made the node begin it; the node itself for what its owner or another session began. */
@@ -19,13 +17,17 @@ final class Session {
     /** Whether that is the node itself. */
     final boolean isOwn;
 
-    final Sealing sealing;
+    /** Sees its steps. */
+    final SessionObserver.Steps observer;
+
+    /** Whether the reference engine repeats what it does. */
+    final boolean isCompared;
 
     /** Distinguishes it from all others of the node, for the names of timers; negative before its first step. */
     long number = -1;
 
     Configuration configuration;
-    ReplayWindow window = ReplayWindow.EMPTY;
+    final ReplayWindow window = new ReplayWindow();
 
     /** How often the machine drew random bytes. */
     long draws;
@@ -35,23 +37,27 @@ final class Session {
     /** What the table of sessions knows of it. */
     boolean isFiledAsBegun;
 
+    /** How many were filed before it; negative while it is not in the table. */
+    long filedAs = -1;
+
     /** Whether it has written a block, or called another one. */
     boolean hasActed;
 
     /** The state that the message which began it has led to; empty until then. */
     private String opening = "";
 
-    /** The types of messages that it has sent, and how many of each. Few are sent in one role. */
-    private MessageModel[] sent = {};
+    /** How many messages it has sent, by the number of their type. */
+    private final long[] sent;
 
-    private long[] counts = {};
-
-    Session(SessionKey key, Program.Part part, PeerId opener, NodeIdentity node, Correspondence correspondence) {
+    Session(SessionKey key, Program.Part part, PeerId opener, PeerId self, SessionObserver observer, Engine engine) {
         this.key = key;
+        this.id = key.session();
         this.part = part;
         this.opener = opener;
-        this.isOwn = opener.equals(node.peerId());
-        this.sealing = new Sealing(key.transaction(), key.session(), node.hasher(), node.signer(), correspondence);
+        this.isOwn = opener.equals(self);
+        this.observer = observer.stepsOf(key);
+        this.isCompared = engine.compares(id);
+        this.sent = new long[part.program().messages()];
         this.configuration = part.machine().initial();
     }
 
@@ -79,17 +85,7 @@ final class Session {
     }
 
     /** A number not used before for messages of a type. */
-    @SuppressWarnings("ReferenceEquality") // all machines of a transaction share its messages
-    long nextSequence(MessageModel message) {
-        for (int place = 0; place < sent.length; place++) {
-            if (sent[place] == message) {
-                return counts[place]++;
-            }
-        }
-        sent = Arrays.copyOf(sent, sent.length + 1);
-        counts = Arrays.copyOf(counts, sent.length);
-        sent[sent.length - 1] = message;
-        counts[sent.length - 1] = 1;
-        return 0;
+    long nextSequence(int message) {
+        return sent[message]++;
     }
 }

@@ -6,19 +6,23 @@ import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.PeerHead;
+import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.envelope.Admission;
-import io.omerta.protocol.envelope.Envelope;
-import io.omerta.protocol.envelope.Header;
+import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.envelope.Refusal;
+import io.omerta.protocol.envelope.SealedMessage;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.Surroundings;
 import io.omerta.protocol.wire.Fingerprint;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructuralHash;
@@ -48,6 +52,8 @@ public final class SessionHost implements Machine {
     private static final int ENVELOPE_BYTES = 1024;
 
     private final NodeSurroundings.Shared node;
+    private final PeerId self;
+    private final Signer signer;
     private final PeerDirectory directory;
     private final SessionLimits limits;
     private final SessionObserver observer;
@@ -81,6 +87,8 @@ public final class SessionHost implements Machine {
                 setup.programs().segments(),
                 setup.programs().states(setup.trust()),
                 setup.limits());
+        this.self = identity.peerId();
+        this.signer = identity.signer();
         this.directory = setup.directory();
         this.limits = setup.limits();
         this.observer = observer;
@@ -105,7 +113,8 @@ public final class SessionHost implements Machine {
 
     /** The machine of a session that has begun and not ended, or null. */
     public @Nullable Configuration configuration(SessionKey key) {
-        Session session = sessions.find(key);
+        Program.Part part = part(key.transaction(), key.role());
+        Session session = part == null ? null : sessions.find(part, key.session());
         return session == null ? null : session.configuration;
     }
 
@@ -123,16 +132,18 @@ public final class SessionHost implements Machine {
             restore(nowNanos, start.journal(), effects);
             return;
         }
-        Turn turn = take(nowNanos, input, Answers.live());
-        if (turn.isChanging() && effects.keepsEntries()) {
-            effects.append(new JournalEntry(nowNanos, input, turn.answers.heard()).encode());
+        boolean keeps = effects.keepsEntries();
+        Turn turn = take(programs.borrowTurn().begin(nowNanos, keeps ? Answers.live() : Answers.UNKEPT), input);
+        if (keeps && turn.isChanging()) {
+            effects.append(new JournalEntry(nowNanos, input, turn.answers.heard()));
         }
         turn.carryOut(effects);
+        programs.giveBack(turn);
     }
 
     /** @throws IllegalArgumentException if the journal was written by another version of the program */
     private void restore(long nowNanos, List<byte[]> journal, Effects effects) {
-        journal.forEach(this::replay);
+        journal.forEach(entry -> programs.giveBack(replay(entry)));
         for (Session session : sessions.begun()) {
             session.deadlines.forEach((timer, deadline) ->
                     effects.startTimer(timerName(session, timer), Math.max(0, deadline - nowNanos)));
@@ -148,9 +159,10 @@ public final class SessionHost implements Machine {
         Remainder remainder = Remainder.parse(entry);
         if (remainder == null) {
             JournalEntry input = JournalEntry.decode(entry);
-            return take(input.nowNanos(), input.input(), Answers.replayed(input.answers()));
+            return take(
+                    programs.borrowTurn().begin(input.nowNanos(), Answers.replayed(input.answers())), input.input());
         }
-        Turn turn = new Turn(0, Answers.live());
+        Turn turn = programs.borrowTurn().begin(0, Answers.UNKEPT);
         remainder.blocks().forEach(block -> node.chain().append(block.body(), block.nowMillis()));
         remainder.ended().forEach(sessions::finish);
         numbers = Math.max(numbers, remainder.numbers());
@@ -167,10 +179,9 @@ public final class SessionHost implements Machine {
         return numbers;
     }
 
-    private Turn take(long nowNanos, Input input, Answers answers) {
-        Turn turn = new Turn(nowNanos, answers);
+    private Turn take(Turn turn, Input input) {
         if (input instanceof Input.MessageReceived message) {
-            receive(turn, message.payload());
+            receive(turn, message.parcel());
         } else if (input instanceof Input.TimerFired fired) {
             expire(turn, fired.timer());
         } else if (input instanceof Input.Command command) {
@@ -182,67 +193,78 @@ public final class SessionHost implements Machine {
         return turn;
     }
 
-    private void receive(Turn turn, byte[] payload) {
-        if (payload.length > limits.messageBytesMax()) {
-            observer.refused(SessionRefusal.TOO_LARGE, payload.length + " bytes");
+    private void receive(Turn turn, Parcel parcel) {
+        if (parcel.length() > limits.messageBytesMax()) {
+            observer.refused(SessionRefusal.TOO_LARGE, parcel.length() + " bytes");
             return;
         }
-        Envelope envelope = programs.correspondence().open(payload);
-        if (envelope == null) {
+        Mail mail = programs.open(parcel);
+        if (mail == null) {
             observer.refused(Refusal.MALFORMED, "");
             return;
         }
-        Header header = envelope.header();
-        Program program = programs.find(header.transaction());
+        Program program = programs.find(mail.transaction());
         if (program == null) {
-            observer.refused(SessionRefusal.UNKNOWN_MACHINE, header.message());
-        } else if (header.recipientRole().equals(MessageModel.EVERYONE)) {
-            List<Session> present = sessions.find(header.transaction(), header.session(), program);
-            if (present.isEmpty()) {
-                observer.refused(SessionRefusal.NO_SESSION, header.message());
-            }
-            present.forEach(session -> admit(turn, session, envelope));
-        } else {
-            Session session = addressed(
-                    turn,
-                    new SessionKey(header.transaction(), header.session(), header.recipientRole()),
-                    header.sender());
-            if (session != null) {
-                admit(turn, session, envelope);
-            }
+            observer.refused(SessionRefusal.UNKNOWN_MACHINE, mail.message());
+            return;
+        }
+        List<Session> recipients = recipients(turn, program, mail);
+        for (int i = 0; i < recipients.size(); i++) {
+            admit(turn, recipients.get(i), mail);
         }
     }
 
-    /** The session of a key, which may be new, or null if there is none and may be none. */
-    private @Nullable Session addressed(Turn turn, SessionKey key, PeerId opener) {
-        Session known = sessions.find(key);
-        if (known != null) {
-            return known;
+    private List<Session> recipients(Turn turn, Program program, Mail mail) {
+        if (!mail.recipientRole().equals(MessageModel.EVERYONE)) {
+            Session session = addressed(turn, program.id, mail.session(), mail.recipientRole(), mail.sender());
+            return session == null ? List.of() : List.of(session);
         }
-        Program program = programs.find(key.transaction());
-        Program.Part part = program == null ? null : program.part(key.role());
+        List<Session> present = sessions.find(program, mail.session());
+        if (present.isEmpty()) {
+            observer.refused(SessionRefusal.NO_SESSION, mail.message());
+        }
+        return present;
+    }
+
+    private Program.@Nullable Part part(String transaction, String role) {
+        Program program = programs.find(transaction);
+        return program == null ? null : program.part(role);
+    }
+
+    /** The machine of a role in a session, which may be new, or null if there is none and may be none. */
+    private @Nullable Session addressed(Turn turn, String transaction, Hash id, String role, PeerId opener) {
+        Program.Part part = part(transaction, role);
         if (part == null) {
-            observer.refused(SessionRefusal.UNKNOWN_MACHINE, key.toString());
-        } else if (sessions.isFinished(key)) {
-            observer.refused(SessionRefusal.FINISHED, key.toString());
-        } else if (!turn.answers.areEarlier() && programs.isOver(key.transaction(), turn.nowMillis())) {
-            observer.refused(SessionRefusal.OVER, key.toString());
-        } else if (!opener.equals(node.identity().peerId()) && !sessions.hasRoomFor(opener)) {
-            observer.refused(SessionRefusal.TOO_MANY_SESSIONS, key.toString());
+            observer.refused(SessionRefusal.UNKNOWN_MACHINE, new SessionKey(transaction, id, role));
+            return null;
+        }
+        Session known = sessions.find(part, id);
+        return known == null ? opened(turn, part, id, opener) : known;
+    }
+
+    private @Nullable Session opened(Turn turn, Program.Part part, Hash id, PeerId opener) {
+        SessionKey key = new SessionKey(part.program().id, id, part.role());
+        if (sessions.isFinished(key)) {
+            observer.refused(SessionRefusal.FINISHED, key);
+        } else if (!turn.answers.areEarlier() && turn.nowMillis() >= part.program().overFromMillis) {
+            observer.refused(SessionRefusal.OVER, key);
+        } else if (!opener.equals(self) && !sessions.hasRoomFor(opener)) {
+            observer.refused(SessionRefusal.TOO_MANY_SESSIONS, key);
         } else {
-            return new Session(key, part, opener, node.identity(), programs.correspondence());
+            return new Session(key, part, opener, self, observer, programs.engine());
         }
         return null;
     }
 
-    private void admit(Turn turn, Session session, Envelope envelope) {
-        Admission.Verdict verdict = session.part
-                .admission()
-                .admit(node.identity().peerId(), session.key.session(), session.window, envelope);
+    private void admit(Turn turn, Session session, Mail mail) {
+        Admission admission = session.part.admission();
+        if (session.isCompared && mail instanceof SealedMessage sealed) {
+            admission.compare(self, session.id, sealed);
+        }
+        Admission.Verdict verdict = admission.admit(self, session.id, session.window, mail);
         if (verdict instanceof Admission.Verdict.Refused refused) {
-            observer.refused(refused.reason(), envelope.header().message());
+            observer.refused(refused.reason(), mail.message());
         } else if (verdict instanceof Admission.Verdict.Admitted admitted) {
-            session.window = admitted.window();
             step(turn, session, admitted.input());
         }
     }
@@ -282,7 +304,8 @@ public final class SessionHost implements Machine {
     }
 
     private void trigger(Turn turn, SessionCommand.Trigger trigger) {
-        Session session = addressed(turn, trigger.session(), node.identity().peerId());
+        SessionKey key = trigger.session();
+        Session session = addressed(turn, key.transaction(), key.session(), key.role(), self);
         if (session != null) {
             step(turn, session, new MachineInput.Triggered(trigger.trigger(), trigger.arguments()));
         }
@@ -298,14 +321,13 @@ public final class SessionHost implements Machine {
         take(turn, session, input);
         Session displaced = sessions.file(session);
         if (displaced != null) {
-            displaced.deadlines.forEach(
-                    (timer, deadline) -> turn.then(host -> host.cancelTimer(timerName(displaced, timer))));
+            displaced.deadlines.forEach((timer, deadline) -> turn.cancelTimer(timerName(displaced, timer)));
             observer.displaced(displaced.key);
         }
         if (isNew && !session.isKept() && turn.appended.size() == blocks) {
             // Were it written down, who repeats it would fill the journal.
             numbers--;
-            observer.refused(SessionRefusal.NOTHING_BEGUN, session.key.toString());
+            observer.refused(SessionRefusal.NOTHING_BEGUN, session.key);
             return;
         }
         turn.change();
@@ -316,19 +338,23 @@ public final class SessionHost implements Machine {
     }
 
     private void take(Turn turn, Session session, MachineInput input) {
-        Outcome outcome =
-                session.part.machine().step(session.configuration, input, new NodeSurroundings(node, session, turn));
-        for (MachineEffect effect : outcome.effects()) {
-            if (effect instanceof MachineEffect.Append append && append.body().encodedBytes() > Block.BODY_BYTES_MAX) {
+        Surroundings surroundings = new NodeSurroundings(node, session, turn);
+        Outcome outcome = session.isCompared
+                ? turn.referee.step(session.part.machine(), session.configuration, input, surroundings)
+                : turn.stepper.step(session.part.machine(), session.configuration, input, surroundings);
+        List<MachineEffect> effects = outcome.effects();
+        for (int i = 0; i < effects.size(); i++) {
+            if (effects.get(i) instanceof MachineEffect.Append append
+                    && append.body().encodedBytes() > Block.BODY_BYTES_MAX) {
                 observer.refused(SessionRefusal.BLOCK_TOO_LARGE, append.block().name() + " of " + session.key);
                 return;
             }
         }
         session.configuration = outcome.next();
-        for (MachineEffect effect : outcome.effects()) {
-            carryOut(turn, session, effect);
+        for (int i = 0; i < effects.size(); i++) {
+            carryOut(turn, session, effects.get(i));
         }
-        observer.stepped(session.key, input, outcome);
+        session.observer.stepped(input, outcome);
     }
 
     private void carryOut(Turn turn, Session session, MachineEffect effect) {
@@ -340,10 +366,10 @@ public final class SessionHost implements Machine {
         } else if (effect instanceof MachineEffect.ArmTimer arm) {
             session.deadlines.arm(arm.timer(), turn.afterMillis(arm.delayMillis()));
             long delayNanos = turn.afterMillis(arm.delayMillis()) - turn.nowNanos;
-            turn.then(host -> host.startTimer(timerName(session, arm.timer()), delayNanos));
+            turn.startTimer(timerName(session, arm.timer()), delayNanos);
         } else if (effect instanceof MachineEffect.CancelTimer cancel) {
             session.deadlines.disarm(cancel.timer());
-            turn.then(host -> host.cancelTimer(timerName(session, cancel.timer())));
+            turn.cancelTimer(timerName(session, cancel.timer()));
         } else if (effect instanceof MachineEffect.Compose compose) {
             session.hasActed = true;
             turn.call(new Turn.Call(session.key.session(), compose));
@@ -368,11 +394,16 @@ public final class SessionHost implements Machine {
                     message.name() + " of " + send.body().encodedBytes() + " bytes");
             return;
         }
-        String role = message.hasSeveralRecipients()
-                ? MessageModel.EVERYONE
-                : message.recipients().get(0);
-        byte[] payload = session.sealing.seal(send, role, session.nextSequence(message));
-        turn.then(host -> host.send(address.getAsInt(), payload));
+        int number = session.part.machine().messageNumber(message);
+        turn.send(
+                address.getAsInt(),
+                new SealedMessage(
+                        programs.writer(),
+                        session.part.program().form(number),
+                        session.id,
+                        signer,
+                        send,
+                        session.nextSequence(number)));
     }
 
     private static long timerName(Session session, int timer) {

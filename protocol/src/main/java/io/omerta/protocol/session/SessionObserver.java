@@ -9,8 +9,24 @@ public interface SessionObserver {
     /** A machine took an input. */
     void stepped(SessionKey session, MachineInput input, Outcome outcome);
 
+    /** Sees the steps of one machine. */
+    @FunctionalInterface
+    interface Steps {
+        void stepped(MachineInput input, Outcome outcome);
+    }
+
+    /** Who is told of the steps of a new machine. An observer that keeps something for each need not look it up then. */
+    default Steps stepsOf(SessionKey session) {
+        return (input, outcome) -> stepped(session, input, outcome);
+    }
+
     /** An input reached no machine. */
     void refused(SessionRefusal reason, String detail);
+
+    /** An input did not reach that machine. Late messages are many: who only counts them need not put the key into words. */
+    default void refused(SessionRefusal reason, SessionKey session) {
+        refused(reason, session.toString());
+    }
 
     /**
      * A message reached no machine because its envelope was not admitted.

@@ -2,68 +2,105 @@ package io.omerta.protocol.session;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The sessions of a node, within its limits. */
 final class SessionTable {
     private final SessionLimits limits;
 
-    /** Those that have begun, in the order in which they did, and those that wait to. */
-    private final Map<SessionKey, Session> sessions = new LinkedHashMap<>();
+    /** Those that have begun and those that wait to, by session and transaction. */
+    private final Slots<Session> sessions = new Slots<>();
 
-    /** The keys of those that wait to begin. */
-    private final Set<SessionKey> pending = new LinkedHashSet<>();
+    private final Slots<Session> byNumber = new Slots<>();
 
-    private final Set<SessionKey> finished = new LinkedHashSet<>();
-    private final Map<Long, Session> byNumber = new LinkedHashMap<>();
-    private final Map<PeerId, Integer> byOpener = new LinkedHashMap<>();
+    /** Those that wait to begin, the oldest first. */
+    private final List<Session> pending = new ArrayList<>();
+
+    private final Slots<SessionKey> finished = new Slots<>();
+    private final ArrayDeque<SessionKey> finishedInOrder = new ArrayDeque<>();
+
+    /** Each as often as it has sessions here; the node itself, which has no limit, is left out. */
+    private final Slots<PeerId> openers = new Slots<>();
+
+    private long filed;
 
     SessionTable(SessionLimits limits) {
         this.limits = limits;
     }
 
-    /** The session of a key, begun or pending, or null. */
+    /** The machine of a role in a session, begun or pending, or null. */
+    @SuppressWarnings("ReferenceEquality")
     @Nullable
-    Session find(SessionKey key) {
-        return sessions.get(key);
+    Session find(Program.Part part, Hash id) {
+        for (int slot = sessions.first(hash(part, id)); slot != Slots.NONE; slot = sessions.next(slot)) {
+            Session session = sessions.get(slot);
+            if (session.part == part && session.id.equals(id)) {
+                return session;
+            }
+        }
+        return null;
+    }
+
+    private static int hash(Program.Part part, Hash id) {
+        return id.hashCode() + part.program().id.hashCode();
     }
 
     @Nullable
     Session find(long number) {
-        return byNumber.get(number);
+        for (int slot = byNumber.first((int) number); slot != Slots.NONE; slot = byNumber.next(slot)) {
+            if (byNumber.get(slot).number == number) {
+                return byNumber.get(slot);
+            }
+        }
+        return null;
     }
 
-    /** The machines that a node has in one session of a transaction. */
-    List<Session> find(String transaction, Hash session, Program program) {
-        List<Session> found = new ArrayList<>(1);
-        for (Program.Part part : program.parts()) {
-            Session candidate = find(new SessionKey(transaction, session, part.role()));
-            if (candidate != null) {
-                found.add(candidate);
+    /** The machines that a node has in one session of a transaction, in the order of their roles. */
+    List<Session> find(Program program, Hash id) {
+        List<Session> found = List.of();
+        for (Program.Part part : program.parts) {
+            Session session = find(part, id);
+            if (session != null) {
+                found = found.isEmpty()
+                        ? List.of(session)
+                        : Stream.concat(found.stream(), Stream.of(session)).toList();
             }
         }
         return found;
     }
 
     boolean isFinished(SessionKey key) {
-        return finished.contains(key);
+        for (int slot = finished.first(key.hashCode()); slot != Slots.NONE; slot = finished.next(slot)) {
+            if (finished.get(slot).equals(key)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The sessions that have begun and not ended, in the order in which they began. */
     List<Session> begun() {
-        return sessions.values().stream().filter(Session::hasBegun).toList();
+        return inOrder().stream().filter(Session::hasBegun).toList();
     }
 
     /** Those that have begun or wait to begin. */
     Set<SessionKey> keys() {
-        return new LinkedHashSet<>(sessions.keySet());
+        Set<SessionKey> keys = new LinkedHashSet<>();
+        inOrder().forEach(session -> keys.add(session.key));
+        return keys;
+    }
+
+    private List<Session> inOrder() {
+        List<Session> all = sessions.all();
+        all.sort(Comparator.comparingLong(session -> session.filedAs));
+        return all;
     }
 
     /** Whether one more session of another peer may begin, or wait to begin. */
@@ -78,12 +115,15 @@ final class SessionTable {
      */
     private @Nullable Session yielding() {
         Session first = null;
+        int most = 0;
         if (limits.openingsGiveWay()) {
-            for (Session session : sessions.values()) {
-                if (session.isFiledAsBegun
-                        && session.isOnlyOpened()
-                        && (first == null || begunBy(session.opener) > begunBy(first.opener))) {
-                    first = session;
+            for (Session session : sessions.all()) {
+                if (session.isFiledAsBegun && session.isOnlyOpened()) {
+                    int begun = begunBy(session.opener);
+                    if (first == null || begun > most || (begun == most && session.filedAs < first.filedAs)) {
+                        first = session;
+                        most = begun;
+                    }
                 }
             }
         }
@@ -91,7 +131,11 @@ final class SessionTable {
     }
 
     private int begunBy(PeerId opener) {
-        return byOpener.getOrDefault(opener, 0);
+        int count = 0;
+        for (int slot = openers.first(opener.hashCode()); slot != Slots.NONE; slot = openers.next(slot)) {
+            count += openers.get(slot).equals(opener) ? 1 : 0;
+        }
+        return count;
     }
 
     /**
@@ -119,43 +163,47 @@ final class SessionTable {
             return displaced;
         } else if (!session.configuration.waiting().isEmpty()) {
             if (pending.size() == limits.pendingMax()) {
-                forgetOldestPending();
+                remove(pending.get(0));
             }
-            pending.add(session.key);
+            pending.add(session);
             add(session);
         }
         return null;
     }
 
-    private void forgetOldestPending() {
-        Session oldest = sessions.get(pending.iterator().next());
-        if (oldest != null) {
-            remove(oldest);
+    private void add(Session session) {
+        session.filedAs = filed++;
+        sessions.add(hash(session.part, session.id), session);
+        byNumber.add((int) session.number, session);
+        if (!session.isOwn) {
+            openers.add(session.opener.hashCode(), session.opener);
         }
     }
 
-    private void add(Session session) {
-        sessions.put(session.key, session);
-        byNumber.put(session.number, session);
-        byOpener.merge(session.opener, 1, Integer::sum);
-    }
-
     private void remove(Session session) {
-        if (byNumber.remove(session.number) != null) {
-            sessions.remove(session.key);
-            pending.remove(session.key);
+        if (session.filedAs >= 0) {
+            sessions.remove(hash(session.part, session.id), session);
+            byNumber.remove((int) session.number, session);
+            if (!session.isOwn) {
+                openers.remove(session.opener.hashCode(), session.opener);
+            }
+            if (!session.isFiledAsBegun) {
+                pending.remove(session);
+            }
+            session.filedAs = -1;
             session.isFiledAsBegun = false;
-            byOpener.computeIfPresent(session.opener, (opener, count) -> count == 1 ? null : count - 1);
         }
     }
 
     /** Remembers that a session has ended. */
     void finish(SessionKey key) {
         if (finished.size() == limits.finishedMax()) {
-            Iterator<SessionKey> oldest = finished.iterator();
-            oldest.next();
-            oldest.remove();
+            SessionKey oldest = finishedInOrder.remove();
+            finished.remove(oldest.hashCode(), oldest);
         }
-        finished.add(key);
+        if (!isFinished(key)) {
+            finished.add(key.hashCode(), key);
+            finishedInOrder.add(key);
+        }
     }
 }

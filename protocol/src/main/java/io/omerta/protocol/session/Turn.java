@@ -1,26 +1,42 @@
 package io.omerta.protocol.session;
 
 import io.omerta.protocol.host.Effects;
+import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.machine.Execution;
 import io.omerta.protocol.machine.MachineEffect;
+import io.omerta.protocol.machine.Referee;
+import io.omerta.protocol.machine.Stepper;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One input of a node while it is taken: what it leads to is done only when it is in the journal. */
+/** One input of a node while it is taken: what it leads to is done only when it is in the journal. Used again for the next. */
 final class Turn {
     /** A trigger that a machine calls in the same session. */
     record Call(Hash session, MachineEffect.Compose compose) {}
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    final long nowNanos;
-    final Answers answers;
+    private static final long CANCELLED = Long.MIN_VALUE;
+
+    final Stepper stepper;
+    final Referee referee;
+
+    long nowNanos;
+    Answers answers = Answers.UNKEPT;
     private final List<Call> calls = new ArrayList<>(0);
     private int called;
-    private final List<Consumer<Effects>> effects = new ArrayList<>();
+
+    /** For each effect its message, or null if it is of a timer. */
+    private @Nullable Parcel[] messages = new Parcel[8];
+
+    /** For each effect two: the address or the name of the timer, and the delay or {@link #CANCELLED}. */
+    private long[] numbers = new long[2 * messages.length];
+
+    private int effects;
     private boolean changing;
 
     /** The machines that took the input, or what came of it; one may be there several times. */
@@ -32,9 +48,22 @@ final class Turn {
     /** The bodies of the blocks that were appended, in order. */
     final List<Struct> appended = new ArrayList<>(0);
 
-    Turn(long nowNanos, Answers answers) {
-        this.nowNanos = nowNanos;
-        this.answers = answers;
+    Turn(Execution execution) {
+        this.stepper = new Stepper(execution);
+        this.referee = new Referee(stepper);
+    }
+
+    Turn begin(long timeNanos, Answers given) {
+        nowNanos = timeNanos;
+        answers = given;
+        calls.clear();
+        called = 0;
+        effects = 0;
+        changing = false;
+        touched.clear();
+        ended.clear();
+        appended.clear();
+        return this;
     }
 
     long nowMillis() {
@@ -63,11 +92,40 @@ final class Turn {
         return called < calls.size() ? calls.get(called++) : null;
     }
 
-    void then(Consumer<Effects> effect) {
-        effects.add(effect);
+    void send(int to, Parcel message) {
+        then(message, to, 0);
+    }
+
+    void startTimer(long name, long delayNanos) {
+        then(null, name, delayNanos);
+    }
+
+    void cancelTimer(long name) {
+        then(null, name, CANCELLED);
+    }
+
+    private void then(@Nullable Parcel message, long subject, long delayNanos) {
+        if (effects == messages.length) {
+            messages = Arrays.copyOf(messages, 2 * effects);
+            numbers = Arrays.copyOf(numbers, 4 * effects);
+        }
+        messages[effects] = message;
+        numbers[2 * effects] = subject;
+        numbers[2 * effects + 1] = delayNanos;
+        effects++;
     }
 
     void carryOut(Effects host) {
-        effects.forEach(effect -> effect.accept(host));
+        for (int i = 0; i < effects; i++) {
+            Parcel message = messages[i];
+            if (message != null) {
+                messages[i] = null;
+                host.send((int) numbers[2 * i], message);
+            } else if (numbers[2 * i + 1] == CANCELLED) {
+                host.cancelTimer(numbers[2 * i]);
+            } else {
+                host.startTimer(numbers[2 * i], numbers[2 * i + 1]);
+            }
+        }
     }
 }

@@ -93,9 +93,9 @@ public final class CanonicalDecoder {
                 case Tag.BYTES -> bytes();
                 case Tag.TEXT -> text();
                 case Tag.ENUM_MEMBER -> enumMember();
-                case Tag.HASH -> holds(Hash.BYTES) ? new Hash(take(Hash.BYTES)) : null;
-                case Tag.PEER_ID -> holds(PeerId.BYTES) ? new PeerId(take(PeerId.BYTES)) : null;
-                case Tag.SIGNATURE -> holds(Signature.BYTES) ? new Signature(take(Signature.BYTES)) : null;
+                case Tag.HASH -> holds(Hash.BYTES) ? new Hash(input, pass(Hash.BYTES)) : null;
+                case Tag.PEER_ID -> holds(PeerId.BYTES) ? new PeerId(input, pass(PeerId.BYTES)) : null;
+                case Tag.SIGNATURE -> holds(Signature.BYTES) ? new Signature(input, pass(Signature.BYTES)) : null;
                 case Tag.LIST, Tag.MAP, Tag.STRUCT -> nested(tag, at);
                 default -> number(tag, at);
             };
@@ -347,6 +347,12 @@ public final class CanonicalDecoder {
                 return false;
             }
             return true;
+        }
+
+        /** Where the next bytes begin, which count as read. */
+        private int pass(int bytes) {
+            position += bytes;
+            return position - bytes;
         }
 
         private byte[] take(int bytes) {

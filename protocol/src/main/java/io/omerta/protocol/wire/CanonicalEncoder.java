@@ -28,8 +28,46 @@ public final class CanonicalEncoder {
 
     /** Appends the encoding of a value. */
     public CanonicalEncoder append(Value value) {
-        reserve(value.encodedBytes());
+        reserve(value instanceof Words ? 1 + Signature.BYTES : value.encodedBytes());
         write(value);
+        return this;
+    }
+
+    /** Appends the encoding of an integer. */
+    public CanonicalEncoder appendInt(long number) {
+        reserve(1 + Tag.MAGNITUDE_BYTES_MAX);
+        writeNumber(Tag.INT_ZERO, number);
+        return this;
+    }
+
+    /** Appends what is encoded already. */
+    public CanonicalEncoder appendEncoded(byte[] encoded) {
+        reserve(encoded.length);
+        writeOctets(encoded);
+        return this;
+    }
+
+    /** Appends the beginning of a list; so many elements are to follow. */
+    public CanonicalEncoder beginList(int elements) {
+        return begin(Tag.LIST, elements);
+    }
+
+    /** Appends the beginning of a byte string; so many bytes are to follow. */
+    public CanonicalEncoder beginBytes(int bytes) {
+        return begin(Tag.BYTES, bytes);
+    }
+
+    private CanonicalEncoder begin(int tag, int count) {
+        reserve(1 + Tag.lengthBytes(count));
+        put(tag);
+        writeLength(count);
+        return this;
+    }
+
+    /** Appends from now on at a place, over what stands there; the rest of the buffer stays as it is. */
+    public CanonicalEncoder seek(int place) {
+        length = place;
+        reserve(0);
         return this;
     }
 
@@ -84,25 +122,39 @@ public final class CanonicalEncoder {
         }
     }
 
+    /** Tells classes apart by comparing, the most frequent first, which is quicker than asking for the kind. */
     private void write(Value value) {
-        switch (value.kind()) {
-            case ABSENT -> put(Tag.ABSENT);
-            case BOOL -> put(((Value.Bool) value).value() ? Tag.TRUE : Tag.FALSE);
-            case INT -> writeNumber(Tag.INT_ZERO, ((Value.Int) value).value());
-            case FIXED -> writeNumber(Tag.FIXED_ZERO, ((Value.Fixed) value).micros());
-            case TIMESTAMP -> writeNumber(Tag.TIMESTAMP_ZERO, ((Value.Timestamp) value).millis());
-            case BYTES -> writeBytes((ByteString) value);
-            case TEXT -> writeText((Text) value);
-            case ENUM_MEMBER -> {
-                put(Tag.ENUM_MEMBER);
-                writeName(((Value.EnumMember) value).name());
-            }
-            case HASH -> writeFixed(Tag.HASH, (Octets) value);
-            case PEER_ID -> writeFixed(Tag.PEER_ID, (Octets) value);
-            case SIGNATURE -> writeFixed(Tag.SIGNATURE, (Octets) value);
-            case LIST -> writeList((ValueList) value);
-            case MAP -> writeMap((ValueMap) value);
-            case STRUCT -> writeStruct((Struct) value);
+        if (value instanceof Signature signature) {
+            put(Tag.SIGNATURE);
+            signature.copyTo(buffer, length);
+            length += Signature.BYTES;
+        } else if (value instanceof Words words) {
+            put(words instanceof Hash ? Tag.HASH : Tag.PEER_ID);
+            words.copyTo(buffer, length);
+            length += Hash.BYTES;
+        } else if (value instanceof Value.Int number) {
+            writeNumber(Tag.INT_ZERO, number.value());
+        } else if (value instanceof Value.Timestamp time) {
+            writeNumber(Tag.TIMESTAMP_ZERO, time.millis());
+        } else if (value instanceof Struct struct) {
+            writeStruct(struct);
+        } else if (value instanceof ByteString bytes) {
+            writeBytes(bytes);
+        } else if (value instanceof Value.Bool bool) {
+            put(bool.value() ? Tag.TRUE : Tag.FALSE);
+        } else if (value instanceof ValueList list) {
+            writeList(list);
+        } else if (value instanceof Value.EnumMember member) {
+            put(Tag.ENUM_MEMBER);
+            writeName(member.name());
+        } else if (value instanceof Text text) {
+            writeText(text);
+        } else if (value instanceof Value.Fixed fraction) {
+            writeNumber(Tag.FIXED_ZERO, fraction.micros());
+        } else if (value instanceof ValueMap map) {
+            writeMap(map);
+        } else {
+            put(Tag.ABSENT);
         }
     }
 
@@ -146,11 +198,6 @@ public final class CanonicalEncoder {
         put(Tag.BYTES);
         writeLength(bytes.length());
         writeOctets(bytes.octets);
-    }
-
-    private void writeFixed(int tag, Octets octets) {
-        put(tag);
-        writeOctets(octets.octets);
     }
 
     private void writeOctets(byte[] octets) {

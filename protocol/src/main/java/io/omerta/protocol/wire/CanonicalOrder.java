@@ -14,6 +14,7 @@ final class CanonicalOrder {
         if (a == b) {
             return 0;
         }
+
         if (a.kind() != b.kind()) {
             return a.kind().compareTo(b.kind());
         }
@@ -23,7 +24,8 @@ final class CanonicalOrder {
             case INT -> Long.compare(((Value.Int) a).value(), ((Value.Int) b).value());
             case FIXED -> Long.compare(((Value.Fixed) a).micros(), ((Value.Fixed) b).micros());
             case TIMESTAMP -> Long.compare(((Value.Timestamp) a).millis(), ((Value.Timestamp) b).millis());
-            case BYTES, HASH, PEER_ID, SIGNATURE -> octets((Octets) a, (Octets) b);
+            case BYTES -> octets((ByteString) a, (ByteString) b);
+            case HASH, PEER_ID, SIGNATURE -> ((Words) a).order((Words) b);
             case TEXT -> text((Text) a, (Text) b);
             case ENUM_MEMBER -> name(((Value.EnumMember) a).name(), ((Value.EnumMember) b).name());
             case LIST -> array(((ValueList) a).elements, ((ValueList) b).elements);
@@ -32,7 +34,7 @@ final class CanonicalOrder {
         };
     }
 
-    private static int octets(Octets a, Octets b) {
+    private static int octets(ByteString a, ByteString b) {
         int byLength = Integer.compare(a.length(), b.length());
         return byLength != 0 ? byLength : Arrays.compareUnsigned(a.octets, b.octets);
     }

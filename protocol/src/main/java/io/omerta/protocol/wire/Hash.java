@@ -1,34 +1,50 @@
 package io.omerta.protocol.wire;
 
-import java.nio.ByteBuffer;
+import java.util.HexFormat;
 
 /** A cryptographic hash. */
-public final class Hash extends Octets {
+public final class Hash extends Words {
     public static final int BYTES = 32;
 
-    Hash(byte[] owned) {
-        super(owned);
+    Hash(byte[] bytes, int at) {
+        super(bytes, at);
+    }
+
+    private Hash(long w0, long w1, long w2, long w3) {
+        super(w0, w1, w2, w3);
     }
 
     /** @throws IllegalArgumentException if there are not exactly {@link #BYTES} bytes */
     public static Hash of(byte[] bytes) {
-        return new Hash(copy("hash", BYTES, bytes));
+        return new Hash(requireLength("hash", BYTES, bytes), 0);
     }
 
     /** The hash whose bytes are those of four words, most significant byte first. */
     public static Hash ofWords(long first, long second, long third, long fourth) {
-        byte[] bytes = new byte[BYTES];
-        ByteBuffer.wrap(bytes).putLong(first).putLong(second).putLong(third).putLong(fourth);
-        return new Hash(bytes);
+        return new Hash(
+                Long.reverseBytes(first),
+                Long.reverseBytes(second),
+                Long.reverseBytes(third),
+                Long.reverseBytes(fourth));
     }
 
     /** @throws IllegalArgumentException if the text is not exactly {@link #BYTES} pairs of hexadecimal digits */
     public static Hash ofHex(String hex) {
-        return new Hash(parse("hash", BYTES, hex));
+        return of(HexFormat.of().parseHex(hex));
     }
 
     @Override
     public Kind kind() {
         return Kind.HASH;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other || (other instanceof Hash that && beginsLike(that));
+    }
+
+    @Override
+    public int hashCode() {
+        return mixed();
     }
 }

@@ -17,7 +17,8 @@ public final class Limits {
         return depth;
     }
 
-    static int requireSize(long encodedBytes) {
+    /** @throws IllegalArgumentException if an encoding of so many bytes is too long */
+    public static int requireSize(long encodedBytes) {
         if (encodedBytes > ENCODED_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "value encodes to " + encodedBytes + " bytes, at most " + ENCODED_BYTES_MAX + " allowed");

@@ -1,25 +1,37 @@
 package io.omerta.protocol.wire;
 
+import java.util.HexFormat;
+
 /** A peer, known by its public key: whoever has the id can verify the peer's signatures, with no directory to trust. */
-public final class PeerId extends Octets {
+public final class PeerId extends Words {
     public static final int BYTES = 32;
 
-    PeerId(byte[] owned) {
-        super(owned);
+    PeerId(byte[] bytes, int at) {
+        super(bytes, at);
     }
 
     /** @throws IllegalArgumentException if there are not exactly {@link #BYTES} bytes */
     public static PeerId of(byte[] bytes) {
-        return new PeerId(copy("peer id", BYTES, bytes));
+        return new PeerId(requireLength("peer id", BYTES, bytes), 0);
     }
 
     /** @throws IllegalArgumentException if the text is not exactly {@link #BYTES} pairs of hexadecimal digits */
     public static PeerId ofHex(String hex) {
-        return new PeerId(parse("peer id", BYTES, hex));
+        return of(HexFormat.of().parseHex(hex));
     }
 
     @Override
     public Kind kind() {
         return Kind.PEER_ID;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return this == other || (other instanceof PeerId that && beginsLike(that));
+    }
+
+    @Override
+    public int hashCode() {
+        return mixed();
     }
 }

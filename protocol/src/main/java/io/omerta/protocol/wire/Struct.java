@@ -13,22 +13,20 @@ public final class Struct implements Value {
     private final int encodedBytes;
     private final int depth;
 
+    /** A type that it was found to be of: votes and results go into message after message. */
+    TypeDescriptor.@Nullable StructOf checkedAs;
+
     /** @param values one for each field; owned by this value from now on */
     Struct(StructShape shape, Value[] values) {
         if (values.length != shape.fields.length) {
             throw new IllegalArgumentException(shape.name() + " has " + shape.fields.length + " fields, but "
                     + values.length + " values were given");
         }
-        long bytes = shape.encodedBytes();
-        int deepest = 0;
-        for (Value value : values) {
-            bytes += value.encodedBytes();
-            deepest = value instanceof Octets ? deepest : Math.max(deepest, value.depth());
-        }
+        long extent = Extent.of(values);
         this.shape = shape;
         this.values = values;
-        this.encodedBytes = Limits.requireSize(bytes);
-        this.depth = Limits.requireDepth(1 + deepest);
+        this.encodedBytes = Limits.requireSize(shape.encodedBytes() + Extent.bytes(extent));
+        this.depth = Limits.requireDepth(1 + Extent.depth(extent));
     }
 
     /** A struct that was read, and is thus known to be within the limits; see {@link #encodedBytes} and {@link #depth}. */
@@ -62,6 +60,11 @@ public final class Struct implements Value {
         return new Struct(shape, values);
     }
 
+    /** How many fields it has. */
+    public int size() {
+        return values.length;
+    }
+
     public StructShape shape() {
         return shape;
     }
@@ -91,6 +94,26 @@ public final class Struct implements Value {
         return new Struct(shorter, Arrays.copyOf(values, shorter.fields.length));
     }
 
+    /**
+     * The same values and one more as a struct of another shape.
+     *
+     * @throws IllegalArgumentException if the shape has not one more field, or the struct would exceed {@link Limits}
+     */
+    public Struct followedBy(Value last, StructShape longer) {
+        if (longer.fields.length != values.length + 1) {
+            throw new IllegalArgumentException(longer + " has not one field more than " + shape);
+        }
+        Value[] more = new Value[values.length + 1];
+        System.arraycopy(values, 0, more, 0, values.length);
+        more[values.length] = last;
+        return new Struct(
+                longer,
+                more,
+                Limits.requireSize(
+                        (long) encodedBytes - shape.encodedBytes() + longer.encodedBytes() + last.encodedBytes()),
+                Limits.requireDepth(Math.max(depth, 1 + last.depth())));
+    }
+
     /** The values in the order of the fields, unmodifiable. */
     public List<Value> values() {
         return Collections.unmodifiableList(Arrays.asList(values));
@@ -114,7 +137,10 @@ public final class Struct implements Value {
     @Override
     public boolean equals(Object other) {
         return this == other
-                || (other instanceof Struct that && shape.equals(that.shape) && Arrays.equals(values, that.values));
+                || (other instanceof Struct that
+                        && encodedBytes == that.encodedBytes
+                        && shape.equals(that.shape)
+                        && Arrays.equals(values, that.values));
     }
 
     @Override

@@ -118,7 +118,10 @@ public final class StructShape {
     @Override
     public boolean equals(Object other) {
         return this == other
-                || (other instanceof StructShape that && name.equals(that.name) && Arrays.equals(fields, that.fields));
+                || (other instanceof StructShape that
+                        && namesHash == that.namesHash
+                        && name.equals(that.name)
+                        && Arrays.equals(fields, that.fields));
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.omerta.protocol.wire;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A 128-bit hash over words and values as they stand, without encoding them: two halves, mixed like those of
@@ -17,6 +16,7 @@ public final class StructuralHash {
     private static final int LANES_BYTES = 4 * Long.BYTES;
     private static final int CHARS_PER_WORD = 4;
 
+    private final long[] lanes = new long[4];
     private long h1;
     private long h2;
     private long words;
@@ -47,41 +47,77 @@ public final class StructuralHash {
 
     /** Adds bytes and how many they are. */
     public StructuralHash add(byte[] bytes) {
-        add(bytes.length);
-        addOctets(bytes, lanes(bytes));
+        return add(bytes, 0, bytes.length);
+    }
+
+    /** Adds the bytes between two places, and how many they are. */
+    public StructuralHash add(byte[] bytes, int from, int to) {
+        add(to - from);
+        if (to - from <= LANES_BYTES) {
+            addRest(bytes, from, to);
+        } else {
+            addLong(bytes, from, to, lanes(bytes, from, to, lanes));
+        }
         return this;
+    }
+
+    /** Adds what {@link #add(Value)} would for the byte string that lies between two places. */
+    public StructuralHash addByteString(byte[] bytes, int from, int to) {
+        return add(Kind.BYTES.ordinal()).add(bytes, from, to);
     }
 
     /** Adds a value: its kind, its length where that varies, its content. */
     public StructuralHash add(Value value) {
-        Kind kind = value.kind();
-        add(kind.ordinal());
-        switch (kind) {
-            case ABSENT -> {}
-            case BOOL -> add(((Value.Bool) value).value() ? 1 : 0);
-            case INT -> add(((Value.Int) value).value());
-            case FIXED -> add(((Value.Fixed) value).micros());
-            case TIMESTAMP -> add(((Value.Timestamp) value).millis());
-            case BYTES -> {
-                ByteString bytes = (ByteString) value;
-                add(bytes.octets.length);
-                addOctets(bytes.octets, bytes.lanes());
-            }
-            case HASH, PEER_ID, SIGNATURE -> addOctets(((Octets) value).octets, lanes(((Octets) value).octets));
-            case TEXT -> addText(((Text) value).text());
-            case ENUM_MEMBER -> addText(((Value.EnumMember) value).name());
-            case LIST -> addAll(((ValueList) value).elements);
-            case MAP -> {
-                addAll(((ValueMap) value).keys);
-                addAll(((ValueMap) value).values);
-            }
-            case STRUCT -> {
-                Struct struct = (Struct) value;
-                add(struct.shape().namesHash());
-                addAll(struct.values);
-            }
+        if (value instanceof Signature s) {
+            add(Kind.SIGNATURE.ordinal());
+            addFour(
+                    lane(lane(C1, s.w0), s.w4),
+                    lane(lane(C2, s.w1), s.w5),
+                    lane(lane(~C1, s.w2), s.w6),
+                    lane(lane(~C2, s.w3), s.w7));
+        } else if (value instanceof Words w) {
+            add((w instanceof Hash ? Kind.HASH : Kind.PEER_ID).ordinal());
+            addFour(w.w0, w.w1, w.w2, w.w3);
+        } else if (value instanceof Value.Int number) {
+            add(Kind.INT.ordinal()).add(number.value());
+        } else if (value instanceof Value.Timestamp time) {
+            add(Kind.TIMESTAMP.ordinal()).add(time.millis());
+        } else if (value instanceof Struct struct) {
+            add(Kind.STRUCT.ordinal()).add(struct.shape().namesHash()).addAll(struct.values);
+        } else if (value instanceof ValueList list) {
+            add(Kind.LIST.ordinal()).addAll(list.elements);
+        } else if (value instanceof ByteString bytes) {
+            addBytes(bytes);
+        } else if (value instanceof Text text) {
+            add(Kind.TEXT.ordinal()).addText(text.text());
+        } else if (value instanceof Value.Bool bool) {
+            add(Kind.BOOL.ordinal()).add(bool.value() ? 1 : 0);
+        } else if (value instanceof Value.EnumMember member) {
+            add(Kind.ENUM_MEMBER.ordinal()).addText(member.name());
+        } else if (value instanceof Value.Fixed fraction) {
+            add(Kind.FIXED.ordinal()).add(fraction.micros());
+        } else if (value instanceof ValueMap map) {
+            add(Kind.MAP.ordinal()).addAll(map.keys);
+            addAll(map.values);
+        } else {
+            add(Kind.ABSENT.ordinal());
         }
         return this;
+    }
+
+    private void addBytes(ByteString bytes) {
+        int length = bytes.octets.length;
+        if (length < ByteString.LONG_BYTES) {
+            addByteString(bytes.octets, 0, length);
+        } else {
+            add(Kind.BYTES.ordinal()).add(length).addLong(bytes.octets, 0, length, bytes.lanes());
+        }
+    }
+
+    private void addFour(long a, long b, long c, long d) {
+        h1 = first(first(first(first(h1, a), b), c), d);
+        h2 = second(second(second(second(h2, a), b), c), d);
+        words += 4;
     }
 
     /** The first half of the hash of what was added. */
@@ -107,48 +143,43 @@ public final class StructuralHash {
      * Longer strings go through four lanes first, as in XXH64, because a lane can take a word only when it is done with the
      * one before. No two words of one block share a lane, so that blocks that differ leave the lanes different.
      *
-     * @return the lanes in the end, or null for a short string
+     * @param into takes the lanes in the end, and is the result
      */
-    static long @Nullable [] lanes(byte[] octets) {
-        if (octets.length <= LANES_BYTES) {
-            return null;
-        }
+    static long[] lanes(byte[] octets, int from, int to, long[] into) {
         long lane1 = C1;
         long lane2 = C2;
         long lane3 = ~C1;
         long lane4 = ~C2;
-        for (int at = 0; at <= octets.length - LANES_BYTES; at += LANES_BYTES) {
+        for (int at = from; at <= to - LANES_BYTES; at += LANES_BYTES) {
             lane1 = lane(lane1, (long) LONG.get(octets, at));
             lane2 = lane(lane2, (long) LONG.get(octets, at + Long.BYTES));
             lane3 = lane(lane3, (long) LONG.get(octets, at + 2 * Long.BYTES));
             lane4 = lane(lane4, (long) LONG.get(octets, at + 3 * Long.BYTES));
         }
-        return new long[] {lane1, lane2, lane3, lane4};
+        into[0] = lane1;
+        into[1] = lane2;
+        into[2] = lane3;
+        into[3] = lane4;
+        return into;
     }
 
     private static long lane(long lane, long word) {
         return Long.rotateLeft(lane + word * C2, 31) * C1;
     }
 
-    private void addOctets(byte[] octets, long @Nullable [] lanes) {
-        int at = 0;
-        if (lanes != null) {
-            add(lanes[0]).add(lanes[1]).add(lanes[2]).add(lanes[3]);
-            at = octets.length & -LANES_BYTES;
+    private void addLong(byte[] octets, int from, int to, long[] ofLanes) {
+        addFour(ofLanes[0], ofLanes[1], ofLanes[2], ofLanes[3]);
+        addRest(octets, from + (to - from & -LANES_BYTES), to);
+    }
+
+    private void addRest(byte[] octets, int from, int to) {
+        int at = from;
+        for (; at <= to - Long.BYTES; at += Long.BYTES) {
+            add((long) LONG.get(octets, at));
         }
-        long first = h1;
-        long second = h2;
-        words += (octets.length - at) / Long.BYTES;
-        for (; at <= octets.length - Long.BYTES; at += Long.BYTES) {
-            long word = (long) LONG.get(octets, at);
-            first = first(first, word);
-            second = second(second, word);
-        }
-        h1 = first;
-        h2 = second;
-        if (at < octets.length) {
+        if (at < to) {
             long word = 0;
-            for (; at < octets.length; at++) {
+            for (; at < to; at++) {
                 word = word << 8 | (octets[at] & 0xff);
             }
             add(word);

@@ -13,7 +13,7 @@ final class TypeCheck {
             return primitive(primitive, value);
         }
         if (type instanceof TypeDescriptor.OptionalOf optional) {
-            return value.kind() == Kind.ABSENT ? null : check(optional.type(), value);
+            return value instanceof Value.Absent ? null : check(optional.type(), value);
         }
         if (type instanceof TypeDescriptor.ListOf list) {
             return value instanceof ValueList elements ? list(list, elements) : mismatch(type, value);
@@ -29,7 +29,7 @@ final class TypeCheck {
     }
 
     private static @Nullable Mismatch primitive(TypeDescriptor.Primitive type, Value value) {
-        if (value.kind() != type.kind()) {
+        if (!type.kind().includes(value)) {
             return mismatch(type, value);
         }
         if (type == TypeDescriptor.Primitive.UINT && ((Value.Int) value).value() < 0) {
@@ -69,7 +69,11 @@ final class TypeCheck {
         return new Mismatch("", type.name() + " (" + String.join(", ", type.members()) + ")", described(value));
     }
 
+    @SuppressWarnings("ReferenceEquality") // an equal type is merely checked again
     private static @Nullable Mismatch struct(TypeDescriptor.StructOf type, Struct struct) {
+        if (struct.checkedAs == type) {
+            return null;
+        }
         if (!struct.shape().equals(type.shape())) {
             return shape(type.shape(), struct.shape());
         }
@@ -79,6 +83,7 @@ final class TypeCheck {
                 return mismatch.within("." + type.shape().fields[i]);
             }
         }
+        struct.checkedAs = type;
         return null;
     }
 

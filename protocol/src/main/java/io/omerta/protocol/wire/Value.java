@@ -37,6 +37,13 @@ public sealed interface Value extends Comparable<Value>
         return CanonicalOrder.compare(this, other);
     }
 
+    /** Like {@code equals}, but with no call through the interface for what is compared most. */
+    static boolean areEqual(Value one, Value other) {
+        return one == other
+                || (one.getClass() == other.getClass()
+                        && (one instanceof PeerId peer ? peer.equals(other) : one.equals(other)));
+    }
+
     /** The value that is not there, {@code null} in protocol sources. */
     record Absent() implements Value {
         public static final Absent INSTANCE = new Absent();

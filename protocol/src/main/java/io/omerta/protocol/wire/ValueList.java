@@ -7,21 +7,18 @@ import java.util.stream.Collectors;
 
 /** Values in an order; they need not be of one kind. */
 public final class ValueList implements Value {
+    public static final ValueList EMPTY = new ValueList(new Value[0]);
+
     final Value[] elements;
     private final int encodedBytes;
     private final int depth;
 
     /** @param elements owned by this value from now on */
     ValueList(Value[] elements) {
-        long bytes = 1L + Tag.lengthBytes(elements.length);
-        int deepest = 0;
-        for (Value element : elements) {
-            bytes += element.encodedBytes();
-            deepest = element instanceof Octets ? deepest : Math.max(deepest, element.depth());
-        }
+        long extent = Extent.of(elements);
         this.elements = elements;
-        this.encodedBytes = Limits.requireSize(bytes);
-        this.depth = Limits.requireDepth(1 + deepest);
+        this.encodedBytes = Limits.requireSize(1 + Tag.lengthBytes(elements.length) + Extent.bytes(extent));
+        this.depth = Limits.requireDepth(1 + Extent.depth(extent));
     }
 
     /** A list that was read, and is thus known to be within the limits; see {@link #encodedBytes} and {@link #depth}. */
@@ -48,6 +45,33 @@ public final class ValueList implements Value {
      */
     public static ValueList ofOwned(Value... elements) {
         return new ValueList(elements);
+    }
+
+    /**
+     * This list with one more element.
+     *
+     * @throws IllegalArgumentException if it would exceed {@link Limits}
+     */
+    public ValueList followedBy(Value last) {
+        int size = elements.length;
+        Value[] more = new Value[size + 1];
+        System.arraycopy(elements, 0, more, 0, size);
+        more[size] = last;
+        return new ValueList(
+                more,
+                Limits.requireSize(
+                        (long) encodedBytes - Tag.lengthBytes(size) + Tag.lengthBytes(size + 1) + last.encodedBytes()),
+                Limits.requireDepth(Math.max(depth, 1 + last.depth())));
+    }
+
+    /** Place of the first element that equals a value, or -1. */
+    public int indexOf(Value sought) {
+        for (int i = 0; i < elements.length; i++) {
+            if (Value.areEqual(sought, elements[i])) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     public int size() {

@@ -105,7 +105,7 @@ class AdmissionTest {
     }
 
     private Admission.Verdict admit(byte[] bytes) {
-        return admission.admit(seller, SESSION, ReplayWindow.EMPTY, bytes);
+        return admission.admit(seller, SESSION, new ReplayWindow(), bytes);
     }
 
     private Refusal refusal(byte[] bytes) {
@@ -114,7 +114,12 @@ class AdmissionTest {
 
     /** Bytes of an envelope whose header is signed by the buyer, whatever it says. */
     private byte[] signedBytes(Header header, ByteString body) {
-        return EnvelopeCodec.encode(new Envelope(header, buyer.sign(EnvelopeCodec.hash(header, hasher)), body));
+        return encode(new Envelope(header, buyer.sign(EnvelopeCodec.hash(header, hasher)), body));
+    }
+
+    private static byte[] encode(Envelope envelope) {
+        return CanonicalEncoder.encode(
+                ValueList.of(envelope.header().encoded(), envelope.signature(), envelope.body()));
     }
 
     private Envelope genuine() {
@@ -123,26 +128,24 @@ class AdmissionTest {
 
     /** A header in which one field, by its place, is another. */
     private Header changed(int place, Value with) {
+        return Objects.requireNonNull(Header.parse(encodedWith(place, with)));
+    }
+
+    private ByteString encodedWith(int place, Value with) {
         Decoded.Accepted header = assertInstanceOf(
                 Decoded.Accepted.class,
                 new CanonicalDecoder().decode(genuine().header().encoded()));
         Value[] fields = ((ValueList) header.value()).elements().toArray(Value[]::new);
         fields[place] = with;
-        return Header.of(
-                ((Value.Int) fields[0]).value(),
-                (Text) fields[1],
-                (Hash) fields[2],
-                (Text) fields[3],
-                (Text) fields[4],
-                (Text) fields[5],
-                (PeerId) fields[6],
-                (PeerId) fields[7],
-                ((Value.Int) fields[8]).value(),
-                (Hash) fields[9]);
+        return CanonicalEncoder.encodeToBytes(ValueList.of(fields));
     }
 
     private Refusal refusalWith(int place, Value with) {
-        return refusal(signedBytes(changed(place, with), genuine().body()));
+        ByteString header = encodedWith(place, with);
+        return refusal(CanonicalEncoder.encode(ValueList.of(
+                header,
+                buyer.sign(hasher.hash(EnvelopeCodec.HEADER, header)),
+                genuine().body())));
     }
 
     @Test
@@ -159,7 +162,7 @@ class AdmissionTest {
         byte[] bytes = new Sealing("07", SESSION, real, buyer)
                 .seal(new MachineEffect.Send(seller, ping, ping(5)), "Seller", 0);
         Admission other = new Admission(spec, "Seller", real, identities.verifier());
-        assertInstanceOf(Admission.Verdict.Admitted.class, other.admit(seller, SESSION, ReplayWindow.EMPTY, bytes));
+        assertInstanceOf(Admission.Verdict.Admitted.class, other.admit(seller, SESSION, new ReplayWindow(), bytes));
     }
 
     /** Put together by hand from {@code protocol/docs/semantics.md}, 4.10. */
@@ -235,7 +238,7 @@ class AdmissionTest {
         byte[] bytes = signedBytes(changed(5, new Text("Buyer")), genuine().body());
         assertEquals(
                 new Admission.Verdict.Refused(Refusal.WRONG_RECIPIENT_ROLE),
-                buyers.admit(seller, SESSION, ReplayWindow.EMPTY, bytes));
+                buyers.admit(seller, SESSION, new ReplayWindow(), bytes));
     }
 
     @Test
@@ -253,8 +256,7 @@ class AdmissionTest {
         byte[] other = CanonicalEncoder.encode(ping(6));
         assertEquals(
                 Refusal.WRONG_BODY_HASH,
-                refusal(EnvelopeCodec.encode(
-                        new Envelope(genuine().header(), genuine().signature(), ByteString.of(other)))));
+                refusal(encode(new Envelope(genuine().header(), genuine().signature(), ByteString.of(other)))));
     }
 
     @Test
@@ -268,15 +270,14 @@ class AdmissionTest {
         List<Header> others = List.of(
                 changed(8, new Value.Int(10)), changed(6, identities.signer(4).peerId()));
         for (Header header : others) {
-            byte[] bytes = EnvelopeCodec.encode(new Envelope(header, envelope.signature(), envelope.body()));
+            byte[] bytes = encode(new Envelope(header, envelope.signature(), envelope.body()));
             assertEquals(Refusal.FORGED, refusal(bytes));
         }
         byte[] tampered = envelope.signature().toByteArray();
         tampered[17] ^= 4;
         assertEquals(
                 Refusal.FORGED,
-                refusal(EnvelopeCodec.encode(
-                        new Envelope(envelope.header(), Signature.of(tampered), envelope.body()))));
+                refusal(encode(new Envelope(envelope.header(), Signature.of(tampered), envelope.body()))));
     }
 
     @Test
@@ -304,14 +305,13 @@ class AdmissionTest {
 
     @Test
     void theSameMessageIsAdmittedOnce() {
-        Admission.Verdict.Admitted first = assertInstanceOf(Admission.Verdict.Admitted.class, admit(sealedPing(4)));
+        ReplayWindow window = new ReplayWindow();
+        assertInstanceOf(Admission.Verdict.Admitted.class, admission.admit(seller, SESSION, window, sealedPing(4)));
         assertEquals(
                 new Admission.Verdict.Refused(Refusal.REPLAYED),
-                admission.admit(seller, SESSION, first.window(), sealedPing(4)));
-        assertInstanceOf(
-                Admission.Verdict.Admitted.class, admission.admit(seller, SESSION, first.window(), sealedPing(3)));
-        assertInstanceOf(
-                Admission.Verdict.Admitted.class, admission.admit(seller, SESSION, first.window(), sealedOffer(4)));
+                admission.admit(seller, SESSION, window, sealedPing(4)));
+        assertInstanceOf(Admission.Verdict.Admitted.class, admission.admit(seller, SESSION, window, sealedPing(3)));
+        assertInstanceOf(Admission.Verdict.Admitted.class, admission.admit(seller, SESSION, window, sealedOffer(4)));
     }
 
     @Test

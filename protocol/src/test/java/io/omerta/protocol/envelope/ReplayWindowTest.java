@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.wire.PeerId;
 import java.nio.ByteBuffer;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -19,19 +18,25 @@ class ReplayWindowTest {
     }
 
     private static ReplayWindow with(ReplayWindow window, int peer, int message, long sequence) {
-        return Objects.requireNonNull(window.with(peer(peer), message, sequence));
+        assertNull(window.refusal(peer(peer), message, sequence));
+        window.add(peer(peer), message, sequence);
+        return window;
+    }
+
+    private static boolean covers(ReplayWindow window, PeerId peer, int message, long sequence) {
+        return window.refusal(peer, message, sequence) == Refusal.REPLAYED;
     }
 
     @Test
     void whatWasSeenIsCoveredAndNothingNewer() {
         SplittableRandom random = new SplittableRandom(31);
         TreeSet<Long> seen = new TreeSet<>();
-        ReplayWindow window = ReplayWindow.EMPTY;
+        ReplayWindow window = new ReplayWindow();
         long highest = 0;
         for (int i = 0; i < 2000; i++) {
             long sequence = Math.max(0, highest + random.nextInt(-70, 8));
             boolean expected = seen.contains(sequence) || (!seen.isEmpty() && sequence <= highest - 64);
-            assertEquals(expected, window.covers(peer(1), 0, sequence), () -> "sequence " + sequence);
+            assertEquals(expected, covers(window, peer(1), 0, sequence), () -> "sequence " + sequence);
             if (!expected) {
                 window = with(window, 1, 0, sequence);
                 seen.add(sequence);
@@ -42,36 +47,36 @@ class ReplayWindowTest {
 
     @Test
     void aJumpForgetsNothingItCannotTell() {
-        ReplayWindow window = with(with(ReplayWindow.EMPTY, 1, 0, 5), 1, 0, Long.MAX_VALUE);
-        assertTrue(window.covers(peer(1), 0, 5));
-        assertTrue(window.covers(peer(1), 0, Long.MAX_VALUE));
-        assertFalse(window.covers(peer(1), 0, Long.MAX_VALUE - 1));
+        ReplayWindow window = with(with(new ReplayWindow(), 1, 0, 5), 1, 0, Long.MAX_VALUE);
+        assertTrue(covers(window, peer(1), 0, 5));
+        assertTrue(covers(window, peer(1), 0, Long.MAX_VALUE));
+        assertFalse(covers(window, peer(1), 0, Long.MAX_VALUE - 1));
     }
 
     @Test
     void sendersAndTypesAreApart() {
-        ReplayWindow window = with(ReplayWindow.EMPTY, 1, 0, 5);
-        assertFalse(window.covers(peer(2), 0, 5));
-        assertFalse(window.covers(peer(1), 1, 5));
+        ReplayWindow window = with(new ReplayWindow(), 1, 0, 5);
+        assertFalse(covers(window, peer(2), 0, 5));
+        assertFalse(covers(window, peer(1), 1, 5));
     }
 
     @Test
-    void aWindowIsAValue() {
-        ReplayWindow before = with(ReplayWindow.EMPTY, 1, 0, 5);
-        with(before, 1, 0, 6);
-        assertFalse(before.covers(peer(1), 0, 6));
+    void askingLeavesAWindowAsItIs() {
+        ReplayWindow before = with(new ReplayWindow(), 1, 0, 5);
+        assertNull(before.refusal(peer(1), 0, 6));
+        assertFalse(covers(before, peer(1), 0, 6));
     }
 
     @Test
     void aFullWindowTakesNoNewSenderButThoseItKnows() {
-        ReplayWindow window = ReplayWindow.EMPTY;
+        ReplayWindow window = new ReplayWindow();
         for (int i = 0; i < ReplayWindow.ENTRIES_MAX; i++) {
             window = with(window, i * 7919 % ReplayWindow.ENTRIES_MAX, 0, 5);
         }
-        assertNull(window.with(peer(-1), 0, 5));
+        assertEquals(Refusal.TOO_MANY_SENDERS, window.refusal(peer(-1), 0, 5));
         for (int i = 0; i < ReplayWindow.ENTRIES_MAX; i++) {
-            assertTrue(window.covers(peer(i), 0, 5));
+            assertTrue(covers(window, peer(i), 0, 5));
         }
-        assertTrue(with(window, 3, 0, 6).covers(peer(3), 0, 6));
+        assertTrue(covers(with(window, 3, 0, 6), peer(3), 0, 6));
     }
 }

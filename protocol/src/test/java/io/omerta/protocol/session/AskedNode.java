@@ -4,7 +4,7 @@ import io.omerta.protocol.account.ChainStates;
 import io.omerta.protocol.account.ChainTrust;
 import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.envelope.Correspondence;
+import io.omerta.protocol.machine.Execution;
 import io.omerta.protocol.machine.Surroundings;
 import io.omerta.protocol.machine.TransactionSpec;
 import java.util.Objects;
@@ -33,8 +33,9 @@ public record AskedNode(
                         key,
                         Objects.requireNonNull(program.part(key.role())),
                         identity.peerId(),
-                        identity,
-                        new Correspondence(1)),
-                new Turn(nowNanos, Answers.live()));
+                        identity.peerId(),
+                        SessionObserver.none(),
+                        Engine.FAST),
+                new Turn(Execution.ADAPTIVE).begin(nowNanos, Answers.live()));
     }
 }

@@ -1,8 +1,10 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
+import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.session.wire.NetworkAttacker;
 import io.omerta.sim.network.session.wire.Tampering;
@@ -61,18 +63,25 @@ final class SessionsSchema {
             "[]",
             "Groups of nodes that have recorded nobody of another group, so that their cabals have no witness in"
                     + " common. A node in no group may have met anybody.");
+    private static final Key<Long> SHUFFLED = Key.withDefault(
+            "shuffled_up_to",
+            new IntegerSchema(0, NodePopulation.MOST_NODES),
+            "100000",
+            "Among up to so many candidates, acquaintances and providers are drawn by shuffling all of them; among more, one by one,"
+                    + " in a time that does not grow with them. The law is the same, the trace is not.");
     private static final Key<Roles> ROLES = Key.withDefault(
             "roles",
             ObjectSchema.of(
                     "roles",
-                    List.of(CONSUMERS, PROVIDERS, WITNESSES, ACQUAINTANCES, PROVIDERS_KNOWN, COMMUNITIES),
+                    List.of(CONSUMERS, PROVIDERS, WITNESSES, ACQUAINTANCES, PROVIDERS_KNOWN, COMMUNITIES, SHUFFLED),
                     fields -> new Roles(
                             fields.get(CONSUMERS),
                             fields.get(PROVIDERS),
                             fields.get(WITNESSES),
                             fields.get(ACQUAINTANCES).intValue(),
                             fields.get(PROVIDERS_KNOWN).intValue(),
-                            fields.get(COMMUNITIES))),
+                            fields.get(COMMUNITIES),
+                            fields.get(SHUFFLED).intValue())),
             "{}",
             "Who may do what; a node may have all roles.");
 
@@ -205,6 +214,13 @@ final class SessionsSchema {
             "Of how many sessions one is checked against the invariants of the protocol files, which verify many"
                     + " signatures; the session's id decides. The other properties are checked in every session.");
 
+    private static final Key<Engine> ENGINE = Key.withDefault(
+            "engine",
+            ChoiceSchema.of(Engine.class),
+            "fast",
+            "How sessions are run; the trace is the same with each. fast: generated code, and messages as objects; one session in 128 is"
+                    + " compared with the reference. reference: the interpreter, and every message is read from its bytes. compared: both, for every step and message.");
+
     private static final Key<List<Tampering>> WAYS = Key.required(
             "ways",
             new ListSchema<>("ways", ChoiceSchema.of(Tampering.class), 1, 100),
@@ -299,6 +315,7 @@ final class SessionsSchema {
                                     CHANGES,
                                     FAULTY,
                                     CHECK_ONE_IN,
+                                    ENGINE,
                                     KNOWLEDGE,
                                     WIRE,
                                     OPENINGS_GIVE_WAY,
@@ -380,6 +397,7 @@ final class SessionsSchema {
                 protocol,
                 faulty,
                 fields.get(CHECK_ONE_IN).intValue(),
+                fields.get(ENGINE),
                 fields.get(KNOWLEDGE),
                 wire == null ? NetworkAttacker.Plan.NONE : wire,
                 fields.get(OPENINGS_GIVE_WAY),

@@ -37,6 +37,7 @@ final class MessageRate {
         EventKernel kernel = new PrimitiveKernel(scenario.queue());
         long processBefore = processNanos();
         long threadBefore = threadNanos();
+        long bytesBefore = allocatedBytes();
         long[] last = {0, threadBefore};
         kernel.trace().atMarks(events -> {
             long now = threadNanos();
@@ -58,13 +59,18 @@ final class MessageRate {
         System.out.printf(
                 Locale.ROOT,
                 "seed %d: %,.0f messages, %,.0f per CPU second of the simulation, %,.0f of the process;"
-                        + " %,d MiB of heap at most, %s%n",
+                        + " %,.0f bytes allocated for each; %,d MiB of heap at most, %s%n",
                 seed,
                 messages,
                 messages / threadSeconds,
                 messages / processSeconds,
+                (allocatedBytes() - bytesBefore) / messages,
                 peakHeapBytes() >> 20,
                 kernel.trace().sha256());
+    }
+
+    private static long allocatedBytes() {
+        return ((com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean()).getCurrentThreadAllocatedBytes();
     }
 
     private static long threadNanos() {

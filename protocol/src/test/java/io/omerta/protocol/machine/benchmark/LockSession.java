@@ -79,7 +79,7 @@ final class LockSession {
         private final Signer signer;
         private final Sealing sealing;
         private Configuration configuration;
-        private ReplayWindow window = ReplayWindow.EMPTY;
+        private final ReplayWindow window = new ReplayWindow();
         private long sequence;
 
         Member(int place) {
@@ -93,7 +93,7 @@ final class LockSession {
 
         void receive(byte[] bytes) {
             if (admission.admit(self, session, window, bytes) instanceof Admission.Verdict.Admitted admitted) {
-                window = admitted.window();
+
                 take(admitted.input());
             } else {
                 refused++;

@@ -1,5 +1,7 @@
 package io.omerta.protocol.machine.conformance;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.language.check.CheckedProtocol;
 import io.omerta.protocol.language.check.Checker;
@@ -14,12 +16,15 @@ import io.omerta.protocol.language.source.DiagnosticText;
 import io.omerta.protocol.language.source.Severity;
 import io.omerta.protocol.language.source.Source;
 import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.Execution;
 import io.omerta.protocol.machine.Instance;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.PropertySpec;
+import io.omerta.protocol.machine.Referee;
+import io.omerta.protocol.machine.Stepper;
 import io.omerta.protocol.machine.Surroundings;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.ByteString;
@@ -35,7 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The engine that everybody else runs, in the terms of the suite. */
+/** The engine that everybody else runs, in the terms of the suite: generated code, and the interpreter beside it. */
 final class CompiledEngine implements Engine.Run {
     static final Engine ENGINE = new Engine() {
         @Override
@@ -49,6 +54,7 @@ final class CompiledEngine implements Engine.Run {
         }
     };
 
+    private final Referee referee = new Referee(new Stepper(Execution.GENERATED));
     private final TransactionSpec spec;
     private final MachineSpec machine;
 
@@ -96,7 +102,9 @@ final class CompiledEngine implements Engine.Run {
                 .findFirst()
                 .orElseThrow();
         Answers answers = new Answers(world);
-        PropertySpec.Verdict verdict = property.evaluate(byRole, answers::hash, answers::verify);
+        PropertySpec.Verdict verdict =
+                property.evaluate(byRole, answers::hash, answers::verify, Execution.GENERATED, null);
+        assertEquals(property.evaluate(byRole, answers::hash, answers::verify, Execution.INTERPRETED, null), verdict);
         String within = property.model().deadline() == null ? "" : "within " + property.deadlineMillis() + " ";
         if (verdict instanceof PropertySpec.Verdict.Undefined undefined) {
             return within + "fault " + undefined.fault().kind();
@@ -119,7 +127,7 @@ final class CompiledEngine implements Engine.Run {
 
     @Override
     public List<String> step(Stimulus stimulus) {
-        Outcome outcome = machine.step(configuration, input(stimulus), new Answers(world));
+        Outcome outcome = referee.step(machine, configuration, input(stimulus), new Answers(world));
         configuration = outcome.next();
         return outcome.effects().stream().map(this::line).toList();
     }

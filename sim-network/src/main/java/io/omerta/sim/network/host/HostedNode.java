@@ -4,6 +4,7 @@ import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.HostLimits;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.host.Rejection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ final class HostedNode implements Effects {
     private @Nullable Machine machine;
     private boolean inCall;
 
-    private final List<byte[]> journal = new ArrayList<>();
+    private final List<Parcel> journal = new ArrayList<>();
     /** Entries that are not durable yet, each followed by the messages that wait for it. */
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
@@ -37,9 +38,9 @@ final class HostedNode implements Effects {
     private long commandsQueued;
 
     private sealed interface Waiting {
-        record Entry(byte[] bytes) implements Waiting {}
+        record Entry(Parcel bytes) implements Waiting {}
 
-        record Message(int to, byte[] bytes) implements Waiting {}
+        record Message(int to, Parcel bytes) implements Waiting {}
     }
 
     HostedNode(SimHost host, int self, HostLimits limits) {
@@ -54,12 +55,13 @@ final class HostedNode implements Effects {
     }
 
     List<byte[]> journal() {
-        return List.copyOf(journal);
+        return journal.stream().map(Parcel::bytes).toList();
     }
 
     void start(Machine fresh) {
         machine = fresh;
-        give(new Input.Start(journal.stream().map(byte[]::clone).toList()));
+        give(new Input.Start(
+                journal.stream().map(entry -> entry.bytes().clone()).toList()));
     }
 
     /** The machine is gone, with everything that is not in the journal. */
@@ -121,7 +123,7 @@ final class HostedNode implements Effects {
         }
     }
 
-    private void keep(byte[] durable) {
+    private void keep(Parcel durable) {
         if (host.keepsJournals()) {
             journal.add(durable);
         }
@@ -138,19 +140,24 @@ final class HostedNode implements Effects {
 
     @Override
     public void send(int to, byte[] payload) {
+        send(to, new Parcel.Bytes(payload.clone()));
+    }
+
+    @Override
+    public void send(int to, Parcel payload) {
         if (!mayAct()) {
             return;
         }
-        if (payload.length > limits.maxPayloadBytes()) {
+        if (payload.length() > limits.maxPayloadBytes()) {
             host.reject(self, Rejection.MESSAGE_TOO_LARGE);
         } else if (!host.isPeer(to)) {
             host.reject(self, Rejection.UNKNOWN_PEER);
-        } else if (waiting.isEmpty()) {
-            host.transmit(self, to, payload.clone());
+        } else if (host.journalIsDurableAtOnce() || waiting.isEmpty()) {
+            host.transmit(self, to, payload);
         } else if (waitingMessages == limits.maxWaitingMessages()) {
             host.reject(self, Rejection.TOO_MANY_WAITING);
         } else {
-            waiting.add(new Waiting.Message(to, payload.clone()));
+            waiting.add(new Waiting.Message(to, payload));
             waitingMessages++;
         }
     }
@@ -180,16 +187,21 @@ final class HostedNode implements Effects {
 
     @Override
     public void append(byte[] entry) {
+        append(new Parcel.Bytes(entry.clone()));
+    }
+
+    @Override
+    public void append(Parcel entry) {
         if (!mayAct()) {
             return;
         }
-        if (entry.length > limits.maxPayloadBytes()) {
+        if (entry.length() > limits.maxPayloadBytes()) {
             host.reject(self, Rejection.ENTRY_TOO_LARGE);
             stop();
         } else if (host.journalIsDurableAtOnce()) {
-            keep(entry.clone());
+            keep(entry);
         } else {
-            waiting.add(new Waiting.Entry(entry.clone()));
+            waiting.add(new Waiting.Entry(entry));
             host.startDurability(self);
         }
     }

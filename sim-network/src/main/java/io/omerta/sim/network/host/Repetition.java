@@ -1,5 +1,6 @@
 package io.omerta.sim.network.host;
 
+import io.omerta.protocol.host.Parcel;
 import io.omerta.sim.network.Network;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,17 +17,17 @@ final class Repetition {
     private static final long LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /** What travels. */
-    record Parcel(long number, byte[] payload) {}
+    record Copy(long number, Parcel payload) {}
 
     private static final class Sent {
         private final int from;
         private final int to;
-        private final byte[] payload;
+        private final Parcel payload;
         private final long begunNanos;
         private int tries;
         private long timer;
 
-        private Sent(int from, int to, byte[] payload, long begunNanos) {
+        private Sent(int from, int to, Parcel payload, long begunNanos) {
             this.from = from;
             this.to = to;
             this.payload = payload;
@@ -48,7 +49,7 @@ final class Repetition {
 
     /** Sends a message over the network. */
     interface Transmission {
-        void transmit(int from, int to, byte[] payload, Parcel body);
+        void transmit(int from, int to, Parcel payload, Copy body);
     }
 
     private final Network network;
@@ -64,7 +65,7 @@ final class Repetition {
         this.timerKind = network.timerKind(kind + ": repetition", (node, number) -> repeat(number));
     }
 
-    void send(int from, int to, byte[] payload) {
+    void send(int from, int to, Parcel payload) {
         long number = numbers++;
         Sent message = new Sent(from, to, payload, network.kernel().now());
         underWay.put(number, message);
@@ -72,7 +73,7 @@ final class Repetition {
     }
 
     private void transmit(long number, Sent message) {
-        transmission.transmit(message.from, message.to, message.payload, new Parcel(number, message.payload));
+        transmission.transmit(message.from, message.to, message.payload, new Copy(number, message.payload));
         RoundTrip known = roundTrips.get(message.path());
         long patience = known == null ? FIRST_NANOS : known.smoothedNanos() + 4 * known.variationNanos();
         long wait = Math.min(LONGEST_NANOS, patience << Math.min(message.tries++, Byte.SIZE));
@@ -88,9 +89,9 @@ final class Repetition {
         }
     }
 
-    /** Whether a parcel brings a message that has not arrived before. */
-    boolean isNew(Parcel parcel) {
-        Sent message = underWay.remove(parcel.number());
+    /** Whether a copy brings a message that has not arrived before. */
+    boolean isNew(Copy copy) {
+        Sent message = underWay.remove(copy.number());
         if (message == null) {
             return false;
         }

@@ -3,11 +3,14 @@ package io.omerta.sim.network.host;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.MachineFactory;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.host.Rejection;
+import io.omerta.protocol.wire.StructuralHash;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.MessageHandler;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +28,14 @@ public final class SimHost {
     private final SimHostOptions options;
     private final HostListener listener;
     private final Eavesdropper eavesdropper;
-    private final HostedNode[] nodes;
+
+    /** Null for a node that has had nothing to do. */
+    private final @Nullable HostedNode[] nodes;
+
+    /** Those of them that have been started. */
+    private final BitSet idle = new BitSet();
+
+    private final StructuralHash content = new StructuralHash();
     private final long[] rejections = new long[Rejection.values().length];
 
     /** Null if messages are sent once. */
@@ -62,15 +72,12 @@ public final class SimHost {
         this.options = options;
         this.listener = listener;
         this.nodes = new HostedNode[network.nodes()];
-        for (int node = 0; node < nodes.length; node++) {
-            nodes[node] = new HostedNode(this, node, options.limits());
-        }
+
         messageKind = network.messageKind(kind, new Delivery());
-        startKind = network.timerKind(kind + ": start", (node, unused) -> nodes[node].start(factory.create(node)));
-        timerKind = network.timerKind(kind + ": timer", (node, run) -> nodes[node].timerRanOut(run));
-        durabilityKind =
-                network.timerKind(kind + ": entry durable", (node, unused) -> nodes[node].oldestEntryIsDurable());
-        commandKind = network.timerKind(kind + ": command taken", (node, number) -> nodes[node].takeCommand(number));
+        startKind = network.timerKind(kind + ": start", (node, unused) -> startAt(node));
+        timerKind = network.timerKind(kind + ": timer", (node, run) -> at(node).timerRanOut(run));
+        durabilityKind = network.timerKind(kind + ": entry durable", (node, unused) -> at(node).oldestEntryIsDurable());
+        commandKind = network.timerKind(kind + ": command taken", (node, number) -> at(node).takeCommand(number));
         commandType =
                 kernel.eventType(kind + ": command", (node, source, hash, b, c, body) -> commandReaches(node, body));
         // Executed only to be in the trace.
@@ -79,18 +86,44 @@ public final class SimHost {
         network.addLifecycle(new Lifecycle());
     }
 
+    private void startAt(int node) {
+        if (nodes[node] == null && factory.startsIdle(node)) {
+            idle.set(node);
+        } else {
+            at(node).start(factory.create(node));
+        }
+    }
+
+    private HostedNode at(int node) {
+        HostedNode hosted = nodes[node];
+        return hosted == null ? made(node) : hosted;
+    }
+
+    private HostedNode made(int node) {
+        HostedNode hosted = new HostedNode(this, node, options.limits());
+        nodes[node] = hosted;
+        if (idle.get(node)) {
+            hosted.start(factory.create(node));
+        }
+        return hosted;
+    }
+
     private final class Lifecycle implements NodeLifecycle {
         @Override
         public void onCrash(int node, boolean durableStateLost) {
-            nodes[node].stop();
+            idle.clear(node);
+            if (nodes[node] == null) {
+                return;
+            }
+            at(node).stop();
             if (durableStateLost) {
-                nodes[node].loseJournal();
+                at(node).loseJournal();
             }
         }
 
         @Override
         public void onRestart(int node) {
-            nodes[node].start(factory.create(node));
+            startAt(node);
         }
     }
 
@@ -117,11 +150,11 @@ public final class SimHost {
     }
 
     private void commandReaches(int node, @Nullable Object body) {
-        if (nodes[node].machine() == null) {
+        if (at(node).machine() == null) {
             reject(node, Rejection.NOT_RUNNING);
         } else if (body instanceof Input.Command command) {
             // As a timer, because those wait while the node is paused and are gone when it crashes.
-            network.startTimer(node, commandKind, 0, nodes[node].queueCommand(command));
+            network.startTimer(node, commandKind, 0, at(node).queueCommand(command));
         }
     }
 
@@ -129,27 +162,29 @@ public final class SimHost {
     private final class Delivery implements MessageHandler {
         @Override
         public void onMessage(int to, int from, long hash, int sizeBytes, @Nullable Object body) {
-            if (body instanceof byte[] payload) {
-                nodes[to].give(new Input.MessageReceived(from, payload));
-            } else if (body instanceof Repetition.Parcel parcel && repetition != null && repetition.isNew(parcel)) {
-                nodes[to].give(new Input.MessageReceived(from, parcel.payload()));
+            if (body instanceof Parcel payload) {
+                at(to).give(new Input.MessageReceived(from, payload));
+            } else if (body instanceof Repetition.Copy copy && repetition != null && repetition.isNew(copy)) {
+                at(to).give(new Input.MessageReceived(from, copy.payload()));
             }
         }
 
         @Override
         public @Nullable Object copied(@Nullable Object body) {
-            return body instanceof byte[] payload ? payload.clone() : body;
+            return body instanceof Parcel.Bytes payload
+                    ? new Parcel.Bytes(payload.bytes().clone())
+                    : body;
         }
     }
 
     /** The machine that runs at a node, for those who check its state; null if it is down or was stopped. */
     public @Nullable Machine machine(int node) {
-        return nodes[node].machine();
+        return at(node).machine();
     }
 
     /** Durable entries of a node's journal, oldest first; not to be changed. */
     public List<byte[]> journal(int node) {
-        return nodes[node].journal();
+        return at(node).journal();
     }
 
     /** How often something was refused for this reason, at all nodes. */
@@ -157,17 +192,18 @@ public final class SimHost {
         return rejections[rejection.ordinal()];
     }
 
-    void transmit(int from, int to, byte[] payload) {
+    void transmit(int from, int to, Parcel payload) {
         send(from, to, payload);
         if (eavesdropper != Eavesdropper.NOBODY) {
             // Copies, because who receives a payload may change it.
-            for (Eavesdropper.Datagram other : eavesdropper.hears(from, to, payload.clone())) {
-                send(other.from(), other.to(), other.payload().clone());
+            for (Eavesdropper.Datagram other :
+                    eavesdropper.hears(from, to, payload.bytes().clone())) {
+                send(other.from(), other.to(), new Parcel.Bytes(other.payload().clone()));
             }
         }
     }
 
-    private void send(int from, int to, byte[] payload) {
+    private void send(int from, int to, Parcel payload) {
         if (repetition == null) {
             transmit(from, to, payload, payload);
         } else {
@@ -175,9 +211,10 @@ public final class SimHost {
         }
     }
 
-    private void transmit(int from, int to, byte[] payload, Object body) {
-        int sizeBytes = payload.length + options.headerBytes();
-        network.send(from, to, messageKind, sizeBytes, ContentHash.of(payload), body);
+    private void transmit(int from, int to, Parcel payload, Object body) {
+        int sizeBytes = payload.length() + options.headerBytes();
+        payload.addTo(content.clear());
+        network.send(from, to, messageKind, sizeBytes, content.high(), body);
     }
 
     void reject(int node, Rejection rejection) {

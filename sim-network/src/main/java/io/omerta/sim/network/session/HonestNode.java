@@ -4,7 +4,7 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
-import java.util.function.Supplier;
+import io.omerta.protocol.session.SessionHost;
 import org.jspecify.annotations.Nullable;
 
 /** A node that keeps to the protocol, watched: its steps, and the blocks that it signs. */
@@ -12,25 +12,28 @@ final class HonestNode implements Machine {
     private final int node;
     private final SessionWatch watch;
     private final Machine machine;
-    private final Supplier<@Nullable Chain> chain;
+    private final SessionHost sessions;
+    private @Nullable Chain seen;
 
-    /** @param chain of the machine, null until it has one */
-    HonestNode(int node, Machine machine, Supplier<@Nullable Chain> chain, SessionWatch watch) {
+    /** @param sessions of the machine */
+    HonestNode(int node, Machine machine, SessionHost sessions, SessionWatch watch) {
         this.node = node;
         this.watch = watch;
         this.machine = machine;
-        this.chain = chain;
+        this.sessions = sessions;
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // a chain that has not grown is the same object
     public void on(long nowNanos, Input input, Effects effects) {
         // What is taken again after a restart was watched when it happened.
         boolean again = input instanceof Input.Start;
         watch.pause(again);
         machine.on(nowNanos, input, effects);
         watch.pause(false);
-        Chain now = chain.get();
-        if (now != null) {
+        Chain now = sessions.chain();
+        if (now != seen) {
+            seen = now;
             watch.chainIs(node, now, again);
         }
     }

@@ -5,16 +5,16 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.stats.DelayHistogram;
 import io.omerta.sim.stats.Observation;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** What honest consumers see of the service: how many of their locks are made, and how long that takes. */
 final class LockTimes {
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final Map<Hash, Long> askedNanos = new TreeMap<>();
+    private final Map<Hash, Long> askedNanos = new LinkedHashMap<>();
     private final DelayHistogram delays = new DelayHistogram(TimeUnit.HOURS.toNanos(1));
     private long asked;
 

@@ -4,17 +4,17 @@ import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.stats.Observation;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** What happened how often, so that a run in which nothing happened does not pass for one in which nothing went wrong. */
 final class SessionMarks {
     private long begun;
     private long locked;
-    private final Set<Hash> refused = new TreeSet<>();
+    private final Set<Hash> refused = new LinkedHashSet<>();
     private long failed;
-    private final Set<Hash> served = new TreeSet<>();
+    private final Set<Hash> served = new LinkedHashSet<>();
     private long released;
     private long attested;
     private long settled;

@@ -32,12 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds what runs on each node: the one place that knows what a node is made of. */
 final class SessionNodes implements MachineFactory {
-    /** Chains that all nodes together remember: the witnesses of a session read the same two. */
-    private static final int SEGMENTS_MAX = 4096;
-
-    /** Messages that all nodes together remember: more than are on their way at once. */
-    private static final int MESSAGES_MAX = 1 << 14;
-
     private final SessionPopulation population;
     private final List<TransactionSpec> transactions;
     private final Programs programs;
@@ -93,23 +87,21 @@ final class SessionNodes implements MachineFactory {
         Conduct conduct = population.conduct(self);
         if (conduct != null) {
             Parts parts = new Parts(Self.of(self, population));
-            return whole == null
-                    ? new LazyMachine<>(() -> conduct.machine(parts))
-                    : whole.connected(self, conduct.machine(parts));
+            return whole == null ? conduct.machine(parts) : whole.connected(self, conduct.machine(parts));
         }
         if (whole == null) {
-            LazyMachine<SessionHost> sessions =
-                    new LazyMachine<>(() -> host(Self.of(self, population), UnaryOperator.identity(), watch.of(self)));
-            return new HonestNode(
-                    self,
-                    sessions,
-                    () -> sessions.machine() == null ? null : sessions.machine().chain(),
-                    watch);
+            SessionHost sessions = host(Self.of(self, population), UnaryOperator.identity(), watch.of(self));
+            return new HonestNode(self, sessions, sessions, watch);
         }
         Peer peer = whole.peer(
                 Self.of(self, population), UnaryOperator.identity(), watch.of(self), watch::accused, statement -> {});
         whole.runs(self, peer);
-        return whole.connected(self, new HonestNode(self, peer, peer::chain, watch));
+        return whole.connected(self, new HonestNode(self, peer, peer.sessions(), watch));
+    }
+
+    @Override
+    public boolean startsIdle(int self) {
+        return whole == null;
     }
 
     private Machine machine(
@@ -120,12 +112,7 @@ final class SessionNodes implements MachineFactory {
     }
 
     private Programs programs(SessionProtocol protocol) {
-        return Programs.of(
-                protocol.transactions(),
-                population.identities().hasher(),
-                population.identities().verifier(),
-                SEGMENTS_MAX,
-                MESSAGES_MAX);
+        return population.programs(protocol.transactions());
     }
 
     private SessionHost host(Self self, UnaryOperator<NativeLibrary> senses, SessionObserver observer) {

@@ -17,10 +17,10 @@ import io.omerta.sim.network.session.owner.NodeOwner;
 import io.omerta.sim.network.workload.SessionsSpec;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -68,9 +68,9 @@ final class SessionOwners {
     private final Map<Integer, NodeOwner> others = new LinkedHashMap<>();
     private final Map<Integer, Long> boundMicros = new LinkedHashMap<>();
     private final Map<Hash, Long> wanted = new LinkedHashMap<>();
-    private final Set<Hash> allocated = new TreeSet<>();
-    private final Set<Hash> ended = new TreeSet<>();
-    private final Set<Hash> closed = new TreeSet<>();
+    private final Set<Hash> allocated = new LinkedHashSet<>();
+    private final Set<Hash> ended = new LinkedHashSet<>();
+    private final Set<Hash> closed = new LinkedHashSet<>();
     private long salts;
 
     SessionOwners(
@@ -156,9 +156,8 @@ final class SessionOwners {
                 + TimeUnit.NANOSECONDS.toMillis(spec.metered().lockNanos());
     }
 
-    /** A machine of a node took an input. */
-    void stepped(int node, SessionKey key, MachineInput input, Outcome outcome) {
-        Configuration machine = outcome.next();
+    /** A machine of a node has come into a state. */
+    void arrived(int node, SessionKey key, Configuration machine) {
         String name = machine.state().name();
         String state = ANSWERED.contains(name) ? key.transaction() + "." + key.role() + "." + name : "";
         switch (state) {
@@ -204,7 +203,11 @@ final class SessionOwners {
             }
             default -> {}
         }
-        NodeOwner other = others.get(node);
+    }
+
+    /** A machine of a node took an input. */
+    void stepped(int node, SessionKey key, MachineInput input, Outcome outcome) {
+        NodeOwner other = others.isEmpty() ? null : others.get(node);
         if (other != null) {
             other.stepped(key, input, outcome);
         }

@@ -3,8 +3,10 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.chain.SignedHeader;
+import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.fault.NodeSelection;
@@ -14,6 +16,7 @@ import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.session.behaviour.Conduct;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,10 +29,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who takes part: identities, roles, and what each had and knew when the run begins. Chains are made when they are first
+ * Who takes part: identities, roles, and what each had and knew when the run begins. Identities and chains are made when they are first
  * asked for.
  *
  * <p>Every provider recorded its acquaintances in its first hour and one of them again two hours before the run, when every
@@ -42,9 +46,15 @@ final class SessionPopulation {
     private static final long MEETING_MILLIS = TimeUnit.HOURS.toMillis(1);
     private static final long LAST_RECORD_MILLIS = EPOCH_MILLIS - TimeUnit.HOURS.toMillis(2);
 
+    /** Chains that all nodes together remember: the witnesses of a session read the same two. */
+    private static final int SEGMENTS_MAX = 4096;
+
+    /** Payloads that all nodes together remember of those that came as bytes. */
+    private static final int MESSAGES_MAX = 256;
+
     private final SessionsSpec spec;
     private final Identities identities;
-    private final NodeIdentity[] identity;
+    private final @Nullable NodeIdentity[] identity;
     private final Map<PeerId, Integer> addresses = new LinkedHashMap<>();
 
     /** The nodes of identities that owners have made during the run. */
@@ -78,10 +88,7 @@ final class SessionPopulation {
         this.streams = streams;
         this.identities = new Identities(spec.signing(), streams.seed(), nodes);
         this.identity = new NodeIdentity[nodes];
-        for (int node = 0; node < nodes; node++) {
-            identity[node] = identities.of(node);
-            addresses.put(identity[node].peerId(), node);
-        }
+
         NodeSelection selection = new NodeSelection(population);
         this.consumers = selected(selection, spec.roles().consumers(), "sessions.consumers");
         this.providers = selected(selection, spec.roles().providers(), "sessions.providers");
@@ -130,11 +137,23 @@ final class SessionPopulation {
     }
 
     NodeIdentity identity(int node) {
-        return identity[node];
+        NodeIdentity known = identity[node];
+        if (known == null) {
+            known = identities.of(node);
+            identity[node] = known;
+            addresses.put(known.peerId(), node);
+        }
+        return known;
+    }
+
+    /** For all nodes that run these transactions to share. */
+    Programs programs(List<TransactionSpec> transactions) {
+        return Programs.of(transactions, identities.hasher(), identities.verifier(), SEGMENTS_MAX, MESSAGES_MAX)
+                .runBy(spec.engine());
     }
 
     PeerId peer(int node) {
-        return identity[node].peerId();
+        return identity(node).peerId();
     }
 
     /** The identity that the machine of a provider has. */
@@ -237,15 +256,11 @@ final class SessionPopulation {
 
     /** Other nodes that a node can have met, drawn without replacement; all if there are no more. */
     private List<Integer> drawn(int[] from, int except, int count, String purpose) {
-        int[] order = Arrays.stream(from)
-                .filter(node -> node != except && canMeet(node, except))
-                .toArray();
-        streams.stream(purpose, except).shuffle(order);
-        List<Integer> drawn = new ArrayList<>();
-        for (int i = 0; i < Math.min(count, order.length); i++) {
-            drawn.add(order[i]);
-        }
-        return drawn;
+        RandomStream stream = streams.stream(purpose, except);
+        IntPredicate isEligible = node -> node != except && canMeet(node, except);
+        return from.length <= spec.roles().shuffledMax()
+                ? Draws.byShuffling(from, isEligible, count, stream)
+                : Draws.oneByOne(from, isEligible, count, stream);
     }
 
     private boolean canMeet(int one, int other) {
@@ -259,7 +274,7 @@ final class SessionPopulation {
             chain = base(node);
             if (isConsumer(node)) {
                 for (int provider : providersOf(node)) {
-                    chain = recorded(chain, identity[node], base(provider), LAST_RECORD_MILLIS);
+                    chain = recorded(chain, identity(node), base(provider), LAST_RECORD_MILLIS);
                 }
             }
             chains[node] = chain;
@@ -275,19 +290,19 @@ final class SessionPopulation {
             if (Arrays.binarySearch(providers, node) >= 0 || isNamedProvider(node)) {
                 List<Integer> met = drawn(witnesses, node, spec.roles().acquaintances(), "sessions.acquaintances");
                 for (int witness : met) {
-                    chain = recorded(chain, identity[node], begun(witness), bornMillis() + MEETING_MILLIS);
+                    chain = recorded(chain, identity(node), begun(witness), bornMillis() + MEETING_MILLIS);
                 }
                 if (inventedSessions[node] > 0) {
                     chain = new InventedSessions(
                                     spec.protocol().known(),
                                     identities,
-                                    identity[node],
+                                    identity(node),
                                     InventedSessions.firstName(node))
                             .writtenTo(chain, inventedSessions[node]);
                 }
                 // That time has passed since shows only in a later block.
                 if (!met.isEmpty()) {
-                    chain = recorded(chain, identity[node], begun(met.get(0)), LAST_RECORD_MILLIS);
+                    chain = recorded(chain, identity(node), begun(met.get(0)), LAST_RECORD_MILLIS);
                 }
             }
             bases[node] = chain;
@@ -300,7 +315,7 @@ final class SessionPopulation {
     }
 
     private Chain begun(int node) {
-        return Chain.begin(bornMillis(), identity[node].signer(), identities.hasher());
+        return Chain.begin(bornMillis(), identity(node).signer(), identities.hasher());
     }
 
     private Chain recorded(Chain chain, NodeIdentity owner, Chain other, long timeMillis) {

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.session.check.AuthorizedLock;
 import io.omerta.sim.network.session.check.Conservation;
@@ -32,6 +33,9 @@ final class SessionProperties {
     /** A provider of version 2 that waits until it can rely on a lock begins so late, and is paid soon after the end. */
     private static final long LATEST_NANOS = TimeUnit.HOURS.toNanos(3);
 
+    /** Whether every check sees every step, whatever it says of its interest. */
+    private final boolean showsAll;
+
     private final List<SessionCheck> checks;
     private final OnlyLiarsAccused accusations = new OnlyLiarsAccused();
     private final @Nullable Progress progress;
@@ -44,7 +48,12 @@ final class SessionProperties {
             @Nullable PaidInBooks paid) {
         Identities identities = population.identities();
         DeclaredProperties declared = new DeclaredProperties(
-                spec.protocol().transactions(), identities.hasher(), identities.verifier(), spec.checkedOneIn());
+                spec.protocol().transactions(),
+                identities.hasher(),
+                identities.verifier(),
+                spec.checkedOneIn(),
+                spec.engine().execution());
+        this.showsAll = spec.engine() == Engine.REFERENCE;
         if (paid != null) {
             progress = recovery == null
                     ? null
@@ -93,6 +102,12 @@ final class SessionProperties {
 
     List<SessionCheck> all() {
         return checks;
+    }
+
+    SessionCheck[] interestedIn(SessionCheck.Interest interest) {
+        return checks.stream()
+                .filter(check -> interest == (showsAll ? SessionCheck.Interest.ALL : check.interest()))
+                .toArray(SessionCheck[]::new);
     }
 
     /** Learns of accusations, which are no steps of machines. */

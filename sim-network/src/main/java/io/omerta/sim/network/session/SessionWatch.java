@@ -3,6 +3,7 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.envelope.Refusal;
+import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.session.SessionKey;
@@ -10,6 +11,7 @@ import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.block.Steps;
 import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.session.check.OnlyLiarsAccused;
 import io.omerta.sim.network.session.check.SessionBook;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sees every step of every session, and passes it on: to the checks if the node is honest, to the owners of the nodes in any
@@ -31,6 +34,8 @@ final class SessionWatch implements NodeLifecycle {
     private final SessionPopulation population;
     private final SessionBook book;
     private final List<SessionCheck> checks;
+    private final SessionCheck[] ofAllSteps;
+    private final SessionCheck[] ofArrivals;
     private final SessionMarks marks;
     private final SessionOwners owners;
     private final OnlyLiarsAccused accusations;
@@ -63,6 +68,8 @@ final class SessionWatch implements NodeLifecycle {
         this.population = population;
         this.book = new SessionBook(population.nodes());
         this.checks = properties.all();
+        this.ofAllSteps = properties.interestedIn(SessionCheck.Interest.ALL);
+        this.ofArrivals = properties.interestedIn(SessionCheck.Interest.ARRIVALS);
         this.marks = marks;
         this.owners = owners;
         this.accusations = properties.accusations();
@@ -85,9 +92,17 @@ final class SessionWatch implements NodeLifecycle {
         return new SessionObserver() {
             @Override
             public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
-                if (!paused) {
-                    see(node, session, input, outcome);
-                }
+                stepsOf(session).stepped(input, outcome);
+            }
+
+            @Override
+            public Steps stepsOf(SessionKey session) {
+                return new WatchedMachine(node, session);
+            }
+
+            @Override
+            public void refused(SessionRefusal reason, SessionKey session) {
+                refused(reason, "");
             }
 
             @Override
@@ -164,27 +179,63 @@ final class SessionWatch implements NodeLifecycle {
         paused = whether;
     }
 
-    private void see(int node, SessionKey key, MachineInput input, Outcome outcome) {
-        transitions.count(outcome);
-        if (honest[node]) {
-            SessionStep step = book.file(nowNanos.getAsLong(), node, population.peer(node), key, input, outcome);
-            if (step != null) {
-                marks.count(step);
-                proofs.stepped(step);
-                locks.stepped(step);
-                times.stepped(step);
-                underWay.stepped(step);
-                for (SessionCheck check : checks) {
-                    check.stepped(step);
+    private final class WatchedMachine implements SessionObserver.Steps {
+        private final int node;
+        private final SessionKey key;
+        private final SessionBook.Entry entry;
+        private @Nullable StateModel state;
+
+        WatchedMachine(int node, SessionKey key) {
+            this.node = node;
+            this.key = key;
+            this.entry = book.entry(node, population.peer(node), key);
+        }
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // all machines of one actor share its states
+        public void stepped(MachineInput input, Outcome outcome) {
+            boolean hasArrived = state != outcome.next().state();
+            if (hasArrived) {
+                state = outcome.next().state();
+            }
+            if (paused) {
+                return;
+            }
+            long now = nowNanos.getAsLong();
+            transitions.count(outcome);
+            if (honest[node]) {
+                SessionStep step = entry.file(now, input, outcome);
+                if (step != null) {
+                    check(step);
                 }
+            } else if (population.conduct(node) != null) {
+                faulty.count(outcome);
+            }
+            if (hasArrived) {
+                owners.arrived(node, key, outcome.next());
+            }
+            owners.stepped(node, key, input, outcome);
+            for (int i = 0; i < listeners.size(); i++) {
+                listeners.get(i).stepped(now, node, key, input, outcome);
             }
         }
-        if (population.conduct(node) != null) {
-            faulty.count(outcome);
+    }
+
+    private void check(SessionStep step) {
+        marks.count(step);
+        for (SessionCheck check : ofAllSteps) {
+            check.stepped(step);
         }
-        owners.stepped(node, key, input, outcome);
-        for (SessionListener listener : listeners) {
-            listener.stepped(nowNanos.getAsLong(), node, key, input, outcome);
+        if (step.isArrival() || step.input() instanceof MachineInput.Triggered) {
+            locks.stepped(step);
+        }
+        if (step.isArrival()) {
+            proofs.stepped(step);
+            times.stepped(step);
+            underWay.stepped(step);
+            for (SessionCheck check : ofArrivals) {
+                check.stepped(step);
+            }
         }
     }
 

@@ -6,19 +6,19 @@ import io.omerta.sim.record.Chart;
 import io.omerta.sim.study.LevelPanel;
 import io.omerta.sim.study.LevelTimeline;
 import io.omerta.sim.study.Panel;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** How many sessions have begun and are neither settled nor given up, as their honest consumers see it. */
 final class SessionsUnderWay {
     /** States of a consumer after which nothing more can come of a session. */
     private static final Set<String> ENDS =
-            new TreeSet<>(List.of("SETTLED", "PAID", "RELEASED", "UNRELEASED", "FAILED", "ABANDONED"));
+            new LinkedHashSet<>(List.of("SETTLED", "PAID", "RELEASED", "UNRELEASED", "FAILED", "ABANDONED"));
 
     private final LevelTimeline level = new LevelTimeline(0);
-    private final Set<Hash> open = new TreeSet<>();
-    private final Set<Hash> closed = new TreeSet<>();
+    private final Set<Hash> open = new LinkedHashSet<>();
+    private final Set<Hash> closed = new LinkedHashSet<>();
 
     void stepped(SessionStep step) {
         if (!step.isArrival() || !step.key().role().equals("Consumer")) {

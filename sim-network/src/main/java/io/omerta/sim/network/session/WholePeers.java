@@ -18,17 +18,21 @@ import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.session.NativeLibrary;
+import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.sim.block.Steps;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.workload.SessionProtocol;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -70,6 +74,7 @@ final class WholePeers {
 
     private final List<byte[]> met;
     private final BitSet closedLids = new BitSet();
+    private final Map<List<TransactionSpec>, Programs> programs = new LinkedHashMap<>();
 
     /** Honest peers as they run now, by node. */
     private final Peer[] running;
@@ -151,7 +156,8 @@ final class WholePeers {
         return new Peer(
                 money == null ? setup : setup.with(money.of(self.node())),
                 new Watcher(self.node(), sessions, accused, heard),
-                senses);
+                senses,
+                programs.computeIfAbsent(setup.transactions(), population::programs));
     }
 
     /** A machine that knows whom it has met before the run, and is told of its neighbours, whenever it begins. */
@@ -193,6 +199,16 @@ final class WholePeers {
         @Override
         public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
             sessions.stepped(session, input, outcome);
+        }
+
+        @Override
+        public Steps stepsOf(SessionKey session) {
+            return sessions.stepsOf(session);
+        }
+
+        @Override
+        public void refused(SessionRefusal reason, SessionKey session) {
+            sessions.refused(reason, session);
         }
 
         @Override

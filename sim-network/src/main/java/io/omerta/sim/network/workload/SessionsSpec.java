@@ -1,6 +1,7 @@
 package io.omerta.sim.network.workload;
 
 import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.session.Engine;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.session.wire.NetworkAttacker;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param faulty nodes that do not keep to the protocol; of two entries that select a node, the first counts
  * @param checkedOneIn of how many sessions one is checked against the properties of the protocol files; the cheap checks
  *     see every session
+ * @param engine how the nodes run their sessions
  * @param knowledge where nodes learn of each other
  * @param wire what somebody does who has the network
  * @param openingsGiveWay whether full nodes forget a session that was only opened to take a new one; not to is a control
@@ -43,6 +45,7 @@ public record SessionsSpec(
         SessionProtocol protocol,
         List<Faulty> faulty,
         int checkedOneIn,
+        Engine engine,
         Knowledge knowledge,
         NetworkAttacker.Plan wire,
         boolean openingsGiveWay,
@@ -69,6 +72,7 @@ public record SessionsSpec(
                 other,
                 faulty,
                 checkedOneIn,
+                engine,
                 knowledge,
                 wire,
                 openingsGiveWay,
@@ -84,6 +88,7 @@ public record SessionsSpec(
      * @param acquaintances witnesses that each provider has recorded on its chain, among whom its cabals are drawn
      * @param providersKnown providers that each consumer has recorded, and deals with
      * @param communities groups of nodes that have recorded nobody of another group; a node in none knows people in all
+     * @param shuffledMax among up to so many candidates, acquaintances are drawn by shuffling all
      */
     public record Roles(
             NodeSelector consumers,
@@ -91,7 +96,8 @@ public record SessionsSpec(
             NodeSelector witnesses,
             int acquaintances,
             int providersKnown,
-            List<NodeSelector> communities) {
+            List<NodeSelector> communities,
+            int shuffledMax) {
         public Roles {
             communities = List.copyOf(communities);
         }

@@ -17,6 +17,7 @@ import io.omerta.protocol.host.HostLimits;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.JournalCounter;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.host.PingPong;
 import io.omerta.protocol.host.Rejection;
 import io.omerta.protocol.host.ReportingMachine;
@@ -186,7 +187,7 @@ final class SimHostTest {
         });
         host.command(0, "start", NOTHING, MILLIS);
         network.kernel().runUntil(MILLIS);
-        host.transmit(1, 0, NOTHING); // due at 11 ms, before the timer
+        host.transmit(1, 0, new Parcel.Bytes(NOTHING)); // due at 11 ms, before the timer
         network.run();
         assertEquals(List.of(55 * MILLIS + " n0 message  from 1"), heardOf("message"));
         assertEquals(List.of(), heardOf("timer"));
@@ -204,7 +205,7 @@ final class SimHostTest {
         });
         host.command(0, "start", NOTHING, MILLIS);
         network.kernel().runUntil(MILLIS);
-        host.transmit(1, 0, NOTHING);
+        host.transmit(1, 0, new Parcel.Bytes(NOTHING));
         network.run();
         assertEquals(List.of(85 * MILLIS + " n0 timer 1"), heardOf("timer"));
     }

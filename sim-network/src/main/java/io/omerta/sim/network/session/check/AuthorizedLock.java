@@ -59,6 +59,11 @@ public final class AuthorizedLock implements SessionCheck {
     }
 
     @Override
+    public Interest interest() {
+        return Interest.ARRIVALS;
+    }
+
+    @Override
     public void stepped(SessionStep step) {
         if (step.isOf("00") && step.enters("Consumer", "LOCKED")) {
             String missing = missing(step.peer(), step.configuration());

@@ -41,6 +41,11 @@ public final class Conservation implements SessionCheck {
     }
 
     @Override
+    public Interest interest() {
+        return Interest.NONE;
+    }
+
+    @Override
     public void signed(SignedBlock block) {
         Hash session = block.session();
         if (session == null) {

@@ -2,8 +2,14 @@ package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
+import io.omerta.protocol.language.model.ActorModel;
+import io.omerta.protocol.machine.Execution;
+import io.omerta.protocol.machine.Instance;
+import io.omerta.protocol.machine.PropertySpec;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Hash;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +20,18 @@ import java.util.Map;
  * their ids.
  */
 public final class DeclaredProperties implements SessionCheck {
-    private final Map<String, List<DeclaredInvariant>> invariants = new LinkedHashMap<>();
+    private record Invariant(PropertySpec property, Sight sight) {}
+
+    /**
+     * @param sight of all invariants together
+     * @param visible the variables that they read, of each role of the transaction
+     */
+    private record Role(Sight sight, List<Invariant> invariants, int[][] visible) {}
+
+    /** By transaction and name. */
+    private final Map<String, Map<String, Role>> roles = new LinkedHashMap<>();
+
+    private final Execution execution;
     private final Hasher hasher;
     private final Verifier verifier;
     private final int oneIn;
@@ -22,17 +39,37 @@ public final class DeclaredProperties implements SessionCheck {
 
     /** @param oneIn of how many sessions one is looked at, at least 1 */
     public DeclaredProperties(List<TransactionSpec> transactions, Hasher hasher, Verifier verifier, int oneIn) {
-        for (TransactionSpec transaction : transactions) {
-            invariants.put(
-                    transaction.model().id(),
-                    transaction.properties().stream()
-                            .filter(property -> property.deadlineMillis() == 0)
-                            .map(property -> new DeclaredInvariant(property, transaction))
-                            .toList());
-        }
+        this(transactions, hasher, verifier, oneIn, Execution.ADAPTIVE);
+    }
+
+    public DeclaredProperties(
+            List<TransactionSpec> transactions, Hasher hasher, Verifier verifier, int oneIn, Execution execution) {
+        transactions.forEach(transaction -> roles.put(transaction.model().id().intern(), rolesOf(transaction)));
         this.hasher = hasher;
         this.verifier = verifier;
         this.oneIn = oneIn;
+        this.execution = execution;
+    }
+
+    private static Map<String, Role> rolesOf(TransactionSpec transaction) {
+        List<ActorModel> actors = transaction.model().actors();
+        List<PropertySpec> invariants = transaction.properties().stream()
+                .filter(property -> property.deadlineMillis() == 0)
+                .toList();
+        List<Sight> together = Sight.of(invariants, actors);
+        int[][] visible = together.stream().map(sight -> sight.variables).toArray(int[][]::new);
+        List<List<Sight>> sights = invariants.stream()
+                .map(invariant -> Sight.of(List.of(invariant), actors))
+                .toList();
+        Map<String, Role> byName = new LinkedHashMap<>();
+        for (int role = 0; role < actors.size(); role++) {
+            List<Invariant> ofRole = new ArrayList<>();
+            for (int i = 0; i < invariants.size(); i++) {
+                ofRole.add(new Invariant(invariants.get(i), sights.get(i).get(role)));
+            }
+            byName.put(actors.get(role).name().intern(), new Role(together.get(role), ofRole, visible));
+        }
+        return byName;
     }
 
     @Override
@@ -53,15 +90,24 @@ public final class DeclaredProperties implements SessionCheck {
 
     @Override
     public void stepped(SessionStep step) {
-        if (!isLookedAt(step.key().session())) {
-            return;
+        Role role = roles.getOrDefault(step.key().transaction(), Collections.emptyMap())
+                .get(step.key().role());
+        if (role != null
+                && role.sight.isTouchedBy(step)
+                && isLookedAt(step.key().session())) {
+            evaluate(role, step);
         }
-        for (DeclaredInvariant invariant : invariants.getOrDefault(step.key().transaction(), List.of())) {
-            if (invariant.isTouchedBy(step)) {
+    }
+
+    private void evaluate(Role role, SessionStep step) {
+        Map<String, List<Instance>> session = step.session().get();
+        for (Invariant invariant : role.invariants) {
+            if (invariant.sight.isTouchedBy(step)) {
                 findings.expect(
-                        invariant.holdsAfter(step, hasher, verifier),
+                        invariant.property.evaluate(session, hasher, verifier, execution, role.visible)
+                                instanceof PropertySpec.Verdict.Holds,
                         step.timeNanos(),
-                        () -> invariant.name() + " after " + step);
+                        () -> invariant.property.model().name() + " after " + step);
             }
         }
     }

@@ -28,6 +28,11 @@ public final class EndsInTime implements SessionCheck {
     }
 
     @Override
+    public Interest interest() {
+        return Interest.ARRIVALS;
+    }
+
+    @Override
     public void ended(SessionBook book) {
         var overdue = book.overdue(this::boundNanos);
         for (SessionBook.Entry entry : book.open()) {

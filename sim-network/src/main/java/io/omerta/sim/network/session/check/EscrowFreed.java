@@ -3,9 +3,9 @@ package io.omerta.sim.network.session.check;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -21,7 +21,7 @@ public final class EscrowFreed implements SessionCheck {
     private final long epochMillis;
     private final WitnessHoldings holdings = new WitnessHoldings();
     private final Map<Hash, Lock> locks = new LinkedHashMap<>();
-    private final Set<Hash> begun = new TreeSet<>();
+    private final Set<Hash> begun = new LinkedHashSet<>();
     private final Findings findings = new Findings();
 
     /** @param epochMillis what clocks show at virtual time 0 */

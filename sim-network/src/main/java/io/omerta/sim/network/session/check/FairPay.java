@@ -38,6 +38,11 @@ public final class FairPay implements SessionCheck {
     }
 
     @Override
+    public Interest interest() {
+        return Interest.ARRIVALS;
+    }
+
+    @Override
     public void stepped(SessionStep step) {
         if (!step.isOf("01@2") || !(Variables.of(step.configuration(), "lock") instanceof Struct lock)) {
             return;

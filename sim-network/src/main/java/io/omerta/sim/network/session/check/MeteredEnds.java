@@ -41,6 +41,11 @@ public final class MeteredEnds implements SessionCheck {
     }
 
     @Override
+    public Interest interest() {
+        return Interest.ARRIVALS;
+    }
+
+    @Override
     public void ended(SessionBook book) {
         for (SessionBook.Entry entry : book.open()) {
             // A lock that was shown to a witness is signed or given up, however long that takes: the next one waits for

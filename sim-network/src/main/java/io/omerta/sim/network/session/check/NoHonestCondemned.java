@@ -3,6 +3,7 @@ package io.omerta.sim.network.session.check;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.wire.Hash;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -32,8 +33,9 @@ public final class NoHonestCondemned implements SessionCheck {
 
     @Override
     public void stepped(SessionStep step) {
-        for (MachineEffect effect : step.outcome().effects()) {
-            if (effect instanceof MachineEffect.Send send) {
+        List<MachineEffect> effects = step.outcome().effects();
+        for (int i = 0; i < effects.size(); i++) {
+            if (effects.get(i) instanceof MachineEffect.Send send) {
                 switch (send.message().name()) {
                     case "WITNESS_FINAL_VOTE" -> votes(step, send, "decision_hash");
                     case "SETTLEMENT_SHARE" -> votes(step, send, "settlement_hash");

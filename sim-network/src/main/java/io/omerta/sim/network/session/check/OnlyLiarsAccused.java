@@ -21,6 +21,11 @@ public final class OnlyLiarsAccused implements SessionCheck {
         return findings;
     }
 
+    @Override
+    public Interest interest() {
+        return Interest.NONE;
+    }
+
     /** An honest peer has verified a proof against somebody. */
     public void accused(long timeNanos, int node, PeerId culprit, boolean isHonest) {
         findings.expect(!isHonest, timeNanos, () -> "node " + node + " holds a proof against " + culprit);

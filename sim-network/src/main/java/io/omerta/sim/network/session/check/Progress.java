@@ -61,6 +61,11 @@ public final class Progress implements SessionCheck {
     }
 
     @Override
+    public Interest interest() {
+        return Interest.ARRIVALS;
+    }
+
+    @Override
     public void stepped(SessionStep step) {
         boolean isEnd =
                 switch (reach) {

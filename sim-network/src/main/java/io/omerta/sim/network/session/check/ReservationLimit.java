@@ -39,6 +39,11 @@ public final class ReservationLimit implements SessionCheck {
     }
 
     @Override
+    public Interest interest() {
+        return Interest.NONE;
+    }
+
+    @Override
     public void signed(SignedBlock block) {
         holdings.observe(block);
         if (block.block().type().equals("WITNESS_RESERVATION")

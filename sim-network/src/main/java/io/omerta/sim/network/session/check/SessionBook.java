@@ -12,6 +12,8 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -19,18 +21,60 @@ import org.jspecify.annotations.Nullable;
 public final class SessionBook {
     private record Name(String transaction, Hash session) {}
 
-    /** A machine that has begun. */
-    public static final class Entry {
+    /** A machine; it is in the book once it has left its initial state. */
+    public final class Entry {
         private final int node;
         private final SessionKey key;
-        private final long begunNanos;
-        private Instance instance;
+        private final PeerId peer;
+        private long begunNanos;
+        private @Nullable Configuration configuration;
 
-        private Entry(int node, SessionKey key, long begunNanos, Instance instance) {
+        /** Made when a property looks at it. */
+        private @Nullable Instance instance;
+
+        private @Nullable Group group;
+
+        private Entry(int node, PeerId peer, SessionKey key) {
             this.node = node;
+            this.peer = peer;
             this.key = key;
-            this.begunNanos = begunNanos;
-            this.instance = instance;
+        }
+
+        /** Files a step; null if the machine has not left its initial state. */
+        @SuppressWarnings("ReferenceEquality") // a step that changes nothing leaves the same object
+        public @Nullable SessionStep file(long timeNanos, MachineInput input, Outcome outcome) {
+            nowNanos = timeNanos;
+            Configuration next = outcome.next();
+            if (next.state().initial()) {
+                return null;
+            }
+            Group others = group == null ? join() : group;
+            Configuration before = configuration;
+            if (next != before) {
+                configuration = next;
+                instance = null;
+            }
+            if (next.state().terminal() && others.hasEnded()) {
+                sessions.remove(new Name(key.transaction(), key.session()));
+            }
+            return new SessionStep(timeNanos, node, peer, key, input, outcome, before, others);
+        }
+
+        private Group join() {
+            Group joined = sessions.computeIfAbsent(new Name(key.transaction(), key.session()), any -> new Group());
+            group = joined;
+            for (int i = 0; i < joined.entries.size(); i++) {
+                Entry earlier = joined.entries.get(i);
+                if (earlier.node == node && earlier.key.equals(key)) {
+                    begunNanos = earlier.begunNanos;
+                    configuration = earlier.configuration;
+                    joined.entries.set(i, this);
+                    return joined;
+                }
+            }
+            begunNanos = nowNanos;
+            joined.entries.add(this);
+            return joined;
         }
 
         public int node() {
@@ -47,11 +91,11 @@ public final class SessionBook {
         }
 
         public Configuration configuration() {
-            return instance.configuration();
+            return Objects.requireNonNull(configuration);
         }
     }
 
-    private final Map<Name, List<Entry>> sessions = new LinkedHashMap<>();
+    private final Map<Name, Group> sessions = new LinkedHashMap<>();
     private final BitSet forgotten = new BitSet();
     private final BitSet down = new BitSet();
     private final long[] downSinceNanos;
@@ -64,47 +108,36 @@ public final class SessionBook {
         this.downNanos = new long[nodes];
     }
 
-    /** Files a step; null if the machine has not left its initial state. */
-    public @Nullable SessionStep file(
-            long timeNanos, int node, PeerId peer, SessionKey key, MachineInput input, Outcome outcome) {
-        nowNanos = timeNanos;
-        if (outcome.next().state().initial()) {
-            return null;
-        }
-        Name name = new Name(key.transaction(), key.session());
-        List<Entry> entries = sessions.computeIfAbsent(name, any -> new ArrayList<>());
-        Instance instance = new Instance(peer, outcome.next());
-        Configuration before = null;
-        Entry entry = find(entries, node, key);
-        if (entry == null) {
-            entries.add(new Entry(node, key, timeNanos, instance));
-        } else {
-            before = entry.configuration();
-            entry.instance = instance;
-        }
-        if (outcome.next().state().terminal()
-                && entries.stream()
-                        .allMatch(each -> each.configuration().state().terminal())) {
-            sessions.remove(name);
-        }
-        return new SessionStep(timeNanos, node, peer, key, input, outcome, before, () -> byRole(entries));
+    /** For the steps of one machine. It takes the place of the same machine from before a restart. */
+    public Entry entry(int node, PeerId peer, SessionKey key) {
+        return new Entry(node, peer, key);
     }
 
-    private static @Nullable Entry find(List<Entry> entries, int node, SessionKey key) {
-        for (Entry entry : entries) {
-            if (entry.node == node && entry.key.role().equals(key.role())) {
-                return entry;
+    /** The machines of one session of one transaction. */
+    private static final class Group implements Supplier<Map<String, List<Instance>>> {
+        private final List<Entry> entries = new ArrayList<>();
+
+        boolean hasEnded() {
+            for (Entry entry : entries) {
+                if (!entry.configuration().state().terminal()) {
+                    return false;
+                }
             }
+            return true;
         }
-        return null;
-    }
 
-    private static Map<String, List<Instance>> byRole(List<Entry> entries) {
-        Map<String, List<Instance>> byRole = new LinkedHashMap<>();
-        for (Entry entry : entries) {
-            byRole.computeIfAbsent(entry.key.role(), role -> new ArrayList<>()).add(entry.instance);
+        @Override
+        public Map<String, List<Instance>> get() {
+            Map<String, List<Instance>> byRole = new LinkedHashMap<>(4);
+            for (Entry entry : entries) {
+                if (entry.instance == null) {
+                    entry.instance = new Instance(entry.peer, entry.configuration());
+                }
+                byRole.computeIfAbsent(entry.key.role(), role -> new ArrayList<>(5))
+                        .add(entry.instance);
+            }
+            return byRole;
         }
-        return byRole;
     }
 
     /**
@@ -149,7 +182,7 @@ public final class SessionBook {
     /** A node does not count from now on. */
     public void forget(int node) {
         forgotten.set(node);
-        sessions.values().forEach(entries -> entries.removeIf(entry -> entry.node == node));
+        sessions.values().forEach(group -> group.entries.removeIf(entry -> entry.node == node));
     }
 
     /** Whether a node does not count any more. */
@@ -160,15 +193,15 @@ public final class SessionBook {
     /** A machine is no more, though it has not ended. */
     public void forget(int node, SessionKey key) {
         Name name = new Name(key.transaction(), key.session());
-        List<Entry> entries = sessions.getOrDefault(name, new ArrayList<>());
+        List<Entry> entries = sessions.getOrDefault(name, new Group()).entries;
         entries.removeIf(entry -> entry.node == node && entry.key.equals(key));
     }
 
     /** The machines that have not ended. */
     public List<Entry> open() {
         List<Entry> open = new ArrayList<>();
-        for (List<Entry> entries : sessions.values()) {
-            entries.stream()
+        for (Group group : sessions.values()) {
+            group.entries.stream()
                     .filter(entry -> !entry.configuration().state().terminal())
                     .forEach(open::add);
         }

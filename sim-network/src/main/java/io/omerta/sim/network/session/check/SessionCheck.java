@@ -10,6 +10,21 @@ public interface SessionCheck {
 
     Findings findings();
 
+    /** Which steps can touch a property. */
+    enum Interest {
+        NONE,
+
+        /** Those by which a machine comes into another state. */
+        ARRIVALS,
+
+        ALL
+    }
+
+    /** It need not be shown other steps, and makes nothing of them if it is. */
+    default Interest interest() {
+        return Interest.ALL;
+    }
+
     default void stepped(SessionStep step) {}
 
     default void signed(SignedBlock block) {}

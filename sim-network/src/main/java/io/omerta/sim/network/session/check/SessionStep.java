@@ -57,8 +57,9 @@ public record SessionStep(
 
     /** Whether a witness tells that its cabal has refused a lock. */
     public boolean isRefusal() {
-        for (MachineEffect effect : outcome.effects()) {
-            if (effect instanceof MachineEffect.Send send
+        List<MachineEffect> effects = outcome.effects();
+        for (int i = 0; i < effects.size(); i++) {
+            if (effects.get(i) instanceof MachineEffect.Send send
                     && send.message().name().equals("LOCK_RESULT_FOR_SIGNATURE")
                     && send.body().get("result") instanceof Struct result
                     && result.get("decision") instanceof Struct decision

@@ -30,6 +30,11 @@ public final class SettledOnce implements SessionCheck {
     }
 
     @Override
+    public Interest interest() {
+        return Interest.NONE;
+    }
+
+    @Override
     public void signed(SignedBlock block) {
         Hash session = block.session();
         String event = event(block.block().type());

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.machine.MachineEffect;
+import java.util.List;
 
 /** No step of an honest machine has to be undone: no arithmetic, index or limit fails, whatever it is sent. */
 public final class StepsHold implements SessionCheck {
@@ -23,8 +24,9 @@ public final class StepsHold implements SessionCheck {
 
     @Override
     public void stepped(SessionStep step) {
-        for (MachineEffect effect : step.outcome().effects()) {
-            if (effect instanceof MachineEffect.Faulted faulted) {
+        List<MachineEffect> effects = step.outcome().effects();
+        for (int i = 0; i < effects.size(); i++) {
+            if (effects.get(i) instanceof MachineEffect.Faulted faulted) {
                 findings.expect(false, step.timeNanos(), () -> step + ": " + faulted.fault());
                 return;
             }

@@ -30,7 +30,11 @@ final class Variable {
     @SuppressWarnings("ReferenceEquality") // what a step leaves alone stays the same object
     boolean isSetBy(SessionStep step) {
         @Nullable Configuration before = step.before();
-        return before == null || in(before) != in(step.configuration());
+        if (before == null || before == step.configuration()) {
+            return before == null;
+        }
+        int place = place(before.actor());
+        return place != NONE && before.variable(place) != step.configuration().variable(place);
     }
 
     @SuppressWarnings("ReferenceEquality") // all machines of one actor share its model

@@ -5,10 +5,10 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * What the chains of witnesses say that they hold of others' funds, and what they charged by settlements: an account of its
@@ -34,7 +34,7 @@ final class WitnessHoldings {
     private final Map<Integer, Map<PeerId, List<Name>>> byWitness = new LinkedHashMap<>();
 
     /** Sessions whose consumer's chain proves that a quorum has let go of the lock. */
-    private final Set<Hash> released = new TreeSet<>();
+    private final Set<Hash> released = new LinkedHashSet<>();
 
     void observe(SignedBlock block) {
         Hash session = block.session();

@@ -206,7 +206,7 @@ final class Cases {
     private static SessionStep step(
             SessionBook book, int node, long second, SessionKey key, MachineSpec machine, MachineInput input) {
         Outcome outcome = machine.step(machine.initial(), input, unasked());
-        SessionStep step = book.file(second * SECOND, node, peer(node), key, input, outcome);
+        SessionStep step = book.entry(node, peer(node), key).file(second * SECOND, input, outcome);
         if (step == null) {
             throw new AssertionError("the machine is still in its initial state");
         }

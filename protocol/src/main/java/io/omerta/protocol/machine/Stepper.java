@@ -9,8 +9,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One step of one machine: {@code protocol/docs/semantics.md}, section 4, whose numbers the comments give. */
-final class Step {
+/**
+ * Takes steps of machines: {@code protocol/docs/semantics.md}, section 4, whose numbers the comments give. Whoever takes many keeps
+ * one, which then needs no memory but for their outcomes. Not for use by several threads.
+ */
+@SuppressWarnings("NullAway.Init") // a step sets all that it reads
+public final class Stepper {
     /** Automatic transitions of one macro-step (4.2). */
     static final int AUTOS_MAX = 64;
 
@@ -20,38 +24,46 @@ final class Step {
     static final int WAITING_OF_SENDER_MAX = 16;
     static final long WAITING_MILLIS_MAX = 10 * 60 * 1000;
 
-    /** Part of a step that is all or nothing. */
-    @FunctionalInterface
-    private interface MacroStep {
-        /** Whether it changed the configuration. */
-        boolean run();
+    /** The parts of a step that are all or nothing. */
+    private enum MacroStep {
+        START,
+        TRIGGER,
+        MESSAGE,
+        DEFERRAL,
+        TIMER,
+        WAITING_MESSAGE
     }
 
-    private final MachineSpec machine;
-    private final Frame frame;
-    private final List<MachineEffect> effects = new ArrayList<>(4);
+    private final Execution execution;
+
+    private MachineSpec machine;
+    private Frame frame;
 
     private int state;
     private long armed;
-    private long expired;
     private long composed;
     private Configuration.Waiting[] waiting;
 
-    private Step(MachineSpec machine, Configuration from, Surroundings surroundings) {
-        this.machine = machine;
-        this.frame = new Frame(surroundings, from.store, new Value[machine.locals], List.of());
-        this.state = from.state;
-        this.armed = from.armed;
-        this.expired = from.expired;
-        this.composed = from.composed;
-        this.waiting = from.waiting;
+    public Stepper(Execution execution) {
+        this.execution = execution;
     }
 
-    static Outcome run(MachineSpec machine, Configuration from, MachineInput input, Surroundings surroundings) {
-        Step step = new Step(machine, from, surroundings);
-        step.take(input);
-        step.settle();
-        return step.outcome(from);
+    /** See {@link MachineSpec#step}. The surroundings must not use this stepper. */
+    public Outcome step(MachineSpec of, Configuration from, MachineInput input, Surroundings surroundings) {
+        if (frame == null) {
+            frame = new Frame(execution, surroundings, from.store, new Value[of.locals], List.of());
+        }
+        frame.begin(surroundings, from, of.locals);
+        machine = of;
+        state = from.state;
+        armed = from.armed;
+        composed = from.composed;
+        waiting = from.waiting;
+        take(input);
+        if (frame.expired != 0 || waiting.length > 0) {
+            settle(input);
+        }
+        return outcome(from);
     }
 
     /** The input's own macro-step (4.3.1). That of a timer is the first of {@link #settle}. */
@@ -61,23 +73,20 @@ final class Step {
         } else if (input instanceof MachineInput.Expired timer) {
             expire(timer.timer());
         } else if (input instanceof MachineInput.Triggered trigger) {
-            trigger(trigger);
+            attempt(MacroStep.TRIGGER, trigger);
         } else {
             arm(machine.states[state].timers);
-            attempt(() -> {
-                compose();
-                return chase();
-            });
+            attempt(MacroStep.START, input);
         }
     }
 
     /** What follows from the input: expired timers and waiting messages (4.3.2). */
-    private void settle() {
+    private void settle(MachineInput input) {
         boolean changed = true;
         boolean handled = true;
         while (changed || handled) {
             // Timers that could not fire are tried again only when something is different.
-            changed = changed && expired != 0 && attempt(this::fireTimer);
+            changed = changed && frame.expired != 0 && attempt(MacroStep.TIMER, input);
             handled = false;
             if (!changed) {
                 int place = oldestAwaited();
@@ -94,28 +103,36 @@ final class Step {
         boolean same = state == from.state
                 && store == from.store
                 && armed == from.armed
-                && expired == from.expired
+                && frame.expired == from.expired
                 && composed == from.composed
                 && waiting == from.waiting;
-        Configuration next =
-                same ? from : new Configuration(machine.model(), state, store, armed, expired, composed, waiting, from);
-        return new Outcome(next, effects);
+        Configuration next = same
+                ? from
+                : new Configuration(machine.model(), state, store, armed, frame.expired, composed, waiting, from);
+        return new Outcome(next, frame.effects());
     }
 
     /** Runs a macro-step; a fault undoes it (4.2). Whether it changed the configuration. */
-    private boolean attempt(MacroStep macroStep) {
+    private boolean attempt(MacroStep macroStep, Object input) {
         int stateBefore = state;
         long armedBefore = armed;
-        long expiredBefore = expired;
+        long expiredBefore = frame.expired;
         long composedBefore = composed;
         Configuration.Waiting[] waitingBefore = waiting;
         Value[] storeBefore = frame.store();
         Value[] locals = frame.locals;
-        int effectsBefore = effects.size();
+        int effectsBefore = frame.effectCount();
         Fault fault;
         frame.beginWork();
         try {
-            return macroStep.run();
+            return switch (macroStep) {
+                case START -> start();
+                case TRIGGER -> trigger((MachineInput.Triggered) input);
+                case MESSAGE -> handle((MachineInput.Received) input);
+                case DEFERRAL -> await((MachineInput.Received) input);
+                case TIMER -> fireTimer();
+                case WAITING_MESSAGE -> handle((Configuration.Waiting) input);
+            };
         } catch (EvaluationFault evaluation) {
             fault = evaluation.fault();
         } catch (UnanswerableException refusal) {
@@ -123,14 +140,19 @@ final class Step {
         }
         state = stateBefore;
         armed = armedBefore;
-        expired = expiredBefore;
+        frame.expired = expiredBefore;
         composed = composedBefore;
         waiting = waitingBefore;
         frame.restore(storeBefore);
         frame.locals = locals;
-        effects.subList(effectsBefore, effects.size()).clear();
-        effects.add(new MachineEffect.Faulted(fault));
+        frame.keepEffects(effectsBefore);
+        frame.add(new MachineEffect.Faulted(fault));
         return false;
+    }
+
+    private boolean start() {
+        compose();
+        return chase();
     }
 
     private void receive(MachineInput.Received received) {
@@ -140,14 +162,18 @@ final class Step {
         if (number < 0) {
             drop(Drop.NOT_AWAITED, message.name());
         } else if (here.awaits(number)) {
-            attempt(() -> handle(number, received.sender(), received.body()));
+            attempt(MacroStep.MESSAGE, received);
         } else {
             switch (here.unmatched[number]) {
-                case WAITS -> attempt(() -> await(received));
+                case WAITS -> attempt(MacroStep.DEFERRAL, received);
                 case IGNORED -> drop(Drop.IGNORED, message.name());
                 case NOT_AWAITED -> drop(Drop.NOT_AWAITED, message.name());
             }
         }
+    }
+
+    private boolean handle(MachineInput.Received received) {
+        return handle(machine.messageNumber(received.message()), received.sender(), received.body());
     }
 
     /** Tries the transitions of the state on a message, collects first (4.5). */
@@ -166,17 +192,17 @@ final class Step {
                 return drop(reason, body.shape().name());
             }
         }
-        Transition[] candidates = here.onMessage[message];
-        if (candidates.length == 0) {
+        Choice candidates = here.onMessage[message];
+        if (candidates.isEmpty) {
             return drop(Drop.NOT_A_MEMBER, body.shape().name());
         }
         frame.locals[0] = body;
         frame.sender = sender;
-        return follow(Transition.choose(candidates, frame), body.shape().name());
+        return follow(candidates.take(frame), body.shape().name());
     }
 
     private boolean isAnyReached(State here) {
-        for (Transition auto : here.autos) {
+        for (Transition auto : here.autos.transitions) {
             if (auto.collect != null && auto.collect.isReached(frame)) {
                 return true;
             }
@@ -184,19 +210,15 @@ final class Step {
         return false;
     }
 
-    private void trigger(MachineInput.Triggered input) {
+    private boolean trigger(MachineInput.Triggered input) {
         Trigger trigger = machine.trigger(input.trigger());
         if (trigger == null || !trigger.accepts(state, input.arguments())) {
-            drop(Drop.TRIGGER_REFUSED, input.trigger());
-            return;
+            return drop(Drop.TRIGGER_REFUSED, input.trigger());
         }
-        attempt(() -> {
-            for (int i = 0; i < input.arguments().size(); i++) {
-                frame.locals[i] = input.arguments().get(i);
-            }
-            Transition[] candidates = machine.states[state].onTrigger[trigger.number()];
-            return follow(Transition.choose(candidates, frame), input.trigger());
-        });
+        for (int i = 0; i < input.arguments().size(); i++) {
+            frame.locals[i] = input.arguments().get(i);
+        }
+        return follow(machine.states[state].onTrigger[trigger.number()].take(frame), input.trigger());
     }
 
     private void expire(int timer) {
@@ -205,27 +227,17 @@ final class Step {
             return;
         }
         armed &= ~(1L << timer);
-        expired |= 1L << timer;
+        frame.expired |= 1L << timer;
     }
 
     /** Tries the expired timers of the state (4.4). */
     private boolean fireTimer() {
-        Transition.Branch fallback = null;
-        for (Transition timeout : machine.states[state].timeouts) {
-            if ((expired & 1L << timeout.timer) != 0) {
-                if (timeout.isGuardTrue(frame)) {
-                    return fire(timeout.then);
-                }
-                if (fallback == null) {
-                    fallback = timeout.otherwise;
-                }
-            }
-        }
-        return fallback != null && fire(fallback);
+        Transition.Branch branch = machine.states[state].timeouts.take(frame);
+        return branch != null && fire(branch);
     }
 
     private boolean fire(Transition.Branch branch) {
-        expired &= ~(1L << branch.timer);
+        frame.expired &= ~(1L << branch.timer);
         enter(branch);
         chase();
         return true;
@@ -244,7 +256,8 @@ final class Step {
     /** Takes automatic transitions until the machine is at rest (4.2). Whether it took one. */
     private boolean chase() {
         for (int taken = 0; ; taken++) {
-            Transition.Branch branch = Transition.choose(machine.states[state].autos, frame);
+            Choice autos = machine.states[state].autos;
+            Transition.Branch branch = taken < AUTOS_MAX ? autos.take(frame) : autos.choose(frame);
             if (branch == null) {
                 return taken > 0;
             }
@@ -258,18 +271,15 @@ final class Step {
         }
     }
 
-    /** Runs the actions of a branch and enters its target; effects in the order of 4.8. */
+    /** Enters the target of a branch whose actions have run; effects in the order of 4.8. */
     private void enter(Transition.Branch branch) {
-        effects.add(branch.moved);
-        for (Action action : branch.actions) {
-            action.run(frame, effects);
-        }
+
         if (branch.to != state) {
             for (long left = armed; left != 0; left &= left - 1) {
-                effects.add(machine.timers[Long.numberOfTrailingZeros(left)].cancel());
+                frame.add(machine.timers[Long.numberOfTrailingZeros(left)].cancel());
             }
             armed = 0;
-            expired = 0;
+            frame.expired = 0;
             state = branch.to;
             arm(machine.states[state].timers);
             compose();
@@ -280,7 +290,7 @@ final class Step {
 
     private void arm(long timers) {
         for (long left = timers; left != 0; left &= left - 1) {
-            effects.add(machine.timers[Long.numberOfTrailingZeros(left)].arm());
+            frame.add(machine.timers[Long.numberOfTrailingZeros(left)].arm());
         }
         armed |= timers;
     }
@@ -290,7 +300,7 @@ final class Step {
         for (State.Composition composition : machine.states[state].compositions) {
             if ((composed & 1L << composition.number()) == 0) {
                 composed |= 1L << composition.number();
-                effects.add(new MachineEffect.Compose(composition.model(), arguments(composition)));
+                frame.add(new MachineEffect.Compose(composition.model(), arguments(composition)));
             }
         }
     }
@@ -317,7 +327,7 @@ final class Step {
         waiting = Arrays.copyOf(waiting, waiting.length + 1);
         waiting[waiting.length - 1] =
                 new Configuration.Waiting(received.sender(), received.message(), received.body(), frame.nowMillis());
-        effects.add(new MachineEffect.Deferred(received.message()));
+        frame.add(new MachineEffect.Deferred(received.message()));
         return true;
     }
 
@@ -339,14 +349,18 @@ final class Step {
         System.arraycopy(waiting, 0, rest, 0, place);
         System.arraycopy(waiting, place + 1, rest, place, rest.length - place);
         waiting = rest;
-        return attempt(() -> frame.nowMillis() - message.sinceMillis() > WAITING_MILLIS_MAX
+        return attempt(MacroStep.WAITING_MESSAGE, message);
+    }
+
+    private boolean handle(Configuration.Waiting message) {
+        return frame.nowMillis() - message.sinceMillis() > WAITING_MILLIS_MAX
                 ? drop(Drop.DEFERRED_TOO_LONG, message.message().name())
-                : handle(machine.messageNumber(message.message()), message.sender(), message.body()));
+                : handle(machine.messageNumber(message.message()), message.sender(), message.body());
     }
 
     /** Reports that an input came to nothing; false, as nothing changed. */
     private boolean drop(Drop reason, String what) {
-        effects.add(new MachineEffect.Dropped(reason, what));
+        frame.add(new MachineEffect.Dropped(reason, what));
         return false;
     }
 }

@@ -1,0 +1,19 @@
+package io.omerta.protocol.envelope;
+
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+
+/** A message as far as it says where it belongs. Nothing of that is believed before its {@link Admission}. */
+public sealed interface Mail permits Envelope, SealedMessage {
+    /** The id of the transaction. */
+    String transaction();
+
+    Hash session();
+
+    /** The name of the message. */
+    String message();
+
+    PeerId sender();
+
+    String recipientRole();
+}

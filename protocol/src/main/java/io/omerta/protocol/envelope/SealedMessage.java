@@ -1,0 +1,103 @@
+package io.omerta.protocol.envelope;
+
+import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.machine.MachineEffect;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Signature;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.StructuralHash;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An envelope that was made in this thread. It is encoded, hashed and signed when somebody looks at its bytes. Making one takes
+ * the sender's {@link Signer}, so whoever is handed the object need not verify it.
+ */
+public final class SealedMessage implements Parcel, Mail {
+    final Form form;
+    final Hash session;
+    final Signer signer;
+    final MachineEffect.Send send;
+    final long sequence;
+
+    private final EnvelopeWriter writer;
+    private final PeerId sender;
+    private final int length;
+
+    /** Of the header, once somebody has looked. */
+    @Nullable
+    Signature signature;
+
+    /**
+     * @param send what a machine of the signer asked for: if the payload is signed, then by the signer
+     * @param sequence not used before for a message of the same type in the session
+     * @throws IllegalArgumentException if the envelope would exceed the limits of values
+     */
+    public SealedMessage(
+            EnvelopeWriter writer, Form form, Hash session, Signer signer, MachineEffect.Send send, long sequence) {
+        this.writer = writer;
+        this.form = form;
+        this.session = session;
+        this.signer = signer;
+        this.sender = signer.peerId();
+        this.send = send;
+        this.sequence = sequence;
+        this.length =
+                EnvelopeWriter.length(form.headerBytes(sequence), send.body().encodedBytes());
+    }
+
+    @Override
+    public String transaction() {
+        return form.transaction;
+    }
+
+    @Override
+    public String message() {
+        return form.message.name();
+    }
+
+    @Override
+    public String recipientRole() {
+        return form.recipientRole;
+    }
+
+    @Override
+    public Hash session() {
+        return session;
+    }
+
+    @Override
+    public PeerId sender() {
+        return sender;
+    }
+
+    public Struct body() {
+        return send.body();
+    }
+
+    @Override
+    public int length() {
+        return length;
+    }
+
+    @Override
+    public byte[] bytes() {
+        int from = writer.write(this);
+        return Arrays.copyOfRange(writer.buffer(), from, from + length);
+    }
+
+    @Override
+    public void addTo(StructuralHash hash) {
+        int from = writer.write(this);
+        hash.add(writer.buffer(), from, from + length);
+    }
+
+    @Override
+    public void addTo(StructuralHash hash, byte tag) {
+        int from = writer.write(this);
+        writer.buffer()[from - 1] = tag;
+        hash.add(writer.buffer(), from - 1, from + length);
+    }
+}

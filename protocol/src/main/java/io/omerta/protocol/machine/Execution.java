@@ -1,0 +1,13 @@
+package io.omerta.protocol.machine;
+
+/** How the guards, actions and functions of a transaction are run. What comes of them is the same. */
+public enum Execution {
+    /** By walking their trees. */
+    INTERPRETED,
+
+    /** By a generated class once they have been used so often that it pays. */
+    ADAPTIVE,
+
+    /** By a generated class from the first use on. */
+    GENERATED
+}

@@ -1,0 +1,48 @@
+package io.omerta.protocol.machine;
+
+import java.util.List;
+
+/** Takes a step, and lets the interpreter take it again with the same answers: both must ask and do the same. */
+public final class Referee {
+    private final Stepper player;
+    private final Stepper interpreter = new Stepper(Execution.INTERPRETED);
+
+    public Referee(Stepper player) {
+        this.player = player;
+    }
+
+    /**
+     * See {@link MachineSpec#step}; the surroundings are asked each question once.
+     *
+     * @throws IllegalStateException if the two differ, which is a defect of this program
+     */
+    public Outcome step(MachineSpec machine, Configuration from, MachineInput input, Surroundings surroundings) {
+        RecordingSurroundings recording = new RecordingSurroundings(surroundings);
+        Outcome outcome = player.step(machine, from, input, recording);
+        judge(machine, from, input, recording.exchanges(), outcome);
+        return outcome;
+    }
+
+    void judge(MachineSpec machine, Configuration from, MachineInput input, List<Exchange> asked, Outcome outcome) {
+        ReplayedSurroundings replay = new ReplayedSurroundings(asked);
+        try {
+            Outcome expected = interpreter.step(machine, from, input, replay);
+            if (!expected.next().equals(outcome.next())) {
+                throw difference(from, "it leads to another state or other variables");
+            }
+            if (!expected.effects().equals(outcome.effects())) {
+                throw difference(from, "it has other effects");
+            }
+            if (replay.remaining() > 0) {
+                throw difference(from, "it asks more questions");
+            }
+        } catch (ReplayedSurroundings.DivergedException other) {
+            throw difference(from, String.valueOf(other.getMessage()));
+        }
+    }
+
+    private static IllegalStateException difference(Configuration from, String how) {
+        return new IllegalStateException("generated code differs from the interpreter in a step from "
+                + from.actor().name() + "." + from.state().name() + ": " + how);
+    }
+}

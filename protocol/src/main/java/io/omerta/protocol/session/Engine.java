@@ -1,0 +1,34 @@
+package io.omerta.protocol.session;
+
+import io.omerta.protocol.machine.Execution;
+import io.omerta.protocol.wire.Hash;
+
+/** How nodes run their sessions. What they do and send is the same with each. */
+public enum Engine {
+    /** Generated code where it pays, and messages as objects where a host hands them over. One session in 128 is compared. */
+    FAST(Execution.ADAPTIVE, 128),
+
+    /** The interpreter, and every message is read from its bytes and verified. */
+    REFERENCE(Execution.INTERPRETED, 0),
+
+    /** Generated code throughout; every step and every message is compared with what the reference makes of it. */
+    COMPARED(Execution.GENERATED, 1);
+
+    private final Execution execution;
+
+    /** A power of two, or 0 for none. */
+    private final int comparedOneIn;
+
+    Engine(Execution execution, int comparedOneIn) {
+        this.execution = execution;
+        this.comparedOneIn = comparedOneIn;
+    }
+
+    public Execution execution() {
+        return execution;
+    }
+
+    boolean compares(Hash session) {
+        return comparedOneIn > 0 && (session.word(1) & (comparedOneIn - 1)) == 0;
+    }
+}

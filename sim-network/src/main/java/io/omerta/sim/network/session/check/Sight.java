@@ -1,0 +1,53 @@
+package io.omerta.sim.network.session.check;
+
+import io.omerta.protocol.explore.PropertyScope;
+import io.omerta.protocol.language.model.ActorModel;
+import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.PropertySpec;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** What invariants look at in the machines of one role: a step that changes none of it leaves them as true as they were. */
+final class Sight {
+    /** Place of the first variable in what properties see of a machine: before it are its state and its identity. */
+    private static final int FIRST_VARIABLE = 2;
+
+    private final PropertyScope.Reads reads;
+    final int[] variables;
+
+    private Sight(ActorModel actor, PropertyScope.Reads reads) {
+        this.reads = reads;
+        this.variables = IntStream.range(0, actor.variables().size())
+                .filter(variable -> reads.isOfEverything() || reads.fields().contains(FIRST_VARIABLE + variable))
+                .toArray();
+    }
+
+    /** For each role, in declared order. */
+    static List<Sight> of(List<PropertySpec> invariants, List<ActorModel> actors) {
+        PropertyScope scope = new PropertyScope(actors);
+        invariants.forEach(invariant -> scope.add(invariant.model().condition()));
+        return actors.stream()
+                .map(actor -> new Sight(actor, scope.of(actor.name())))
+                .toList();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // what a step leaves alone stays the same object
+    boolean isTouchedBy(SessionStep step) {
+        Configuration before = step.before();
+        Configuration after = step.configuration();
+        if (before == null || reads.isOfEverything()) {
+            return true;
+        }
+        if (before == after) {
+            return false;
+        }
+        for (int variable : variables) {
+            if (before.variable(variable) != after.variable(variable)) {
+                return true;
+            }
+        }
+        return step.isArrival()
+                && (reads.tells(before.state().name())
+                        || reads.tells(after.state().name()));
+    }
+}
