@@ -24,6 +24,7 @@ final class MachineCommand extends CommandGroup {
                 .addSubcommand(new MachineExecCommand())
                 .addSubcommand(new MachineCopyCommand())
                 .addSubcommand(new MachineForwardCommand(terminal))
+                .addSubcommand(new MachineConnectCommand())
                 .addSubcommand(new MachineConsoleCommand(terminal))
                 .addSubcommand(new MachineListCommand(terminal))
                 .addSubcommand(new MachineReleaseCommand(terminal));

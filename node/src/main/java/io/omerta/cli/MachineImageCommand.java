@@ -1,6 +1,7 @@
 package io.omerta.cli;
 
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.RootDisk;
@@ -37,6 +38,7 @@ final class MachineImageCommand implements Callable<Integer> {
 
     static CommandLine commandLine(Terminal terminal) {
         return new CommandLine(new MachineImageCommand(terminal))
+                .addSubcommand("list", new MachineImageCommand(terminal))
                 .addSubcommand(new Make(terminal))
                 .addSubcommand(new Add(terminal));
     }
@@ -109,8 +111,7 @@ final class MachineImageCommand implements Callable<Integer> {
     /** Takes an image that was made elsewhere. */
     @Command(
             name = "add",
-            description = "Add an image of your own: a kernel and the file system that it begins with. It brings up the"
-                    + " card with DHCP and lets in the SSH key that the kernel's command line names as omerta.ssh.",
+            description = "Add an image of your own: a cloud image, a container's, a system in a folder, or a kernel.",
             sortOptions = false)
     private static final class Add implements Callable<Integer> {
         private final Terminal terminal;
@@ -140,6 +141,20 @@ final class MachineImageCommand implements Callable<Integer> {
                         + " which it finds as /dev/vda, read-only.")
         private @Nullable Path root;
 
+        @Option(
+                names = "--oci",
+                paramLabel = "FILE",
+                description =
+                        "The image of a container, as \"docker save\" and \"podman save\" write it, in place of --root.")
+        private @Nullable Path oci;
+
+        @Option(
+                names = "--cloud",
+                paramLabel = "FILE",
+                description =
+                        "A cloud image, in place of all others: qcow2 for x86_64 that boots by BIOS and has cloud-init.")
+        private @Nullable Path cloud;
+
         Add(Terminal terminal) {
             this.terminal = terminal;
         }
@@ -158,14 +173,41 @@ final class MachineImageCommand implements Callable<Integer> {
                                     + " make"));
         }
 
-        private static Image.Part packed(ImageStore store, Path folder) throws IOException {
+        private static Image.Part packed(ImageStore store, Path system) throws IOException {
             Path disk = Files.createTempFile("omerta-root-", ".squashfs");
             try {
-                RootDisk.pack(folder, disk);
+                if (Files.isDirectory(system)) {
+                    RootDisk.pack(system, disk);
+                } else {
+                    RootDisk.packContainer(system, disk);
+                }
                 return store.add(Image.Role.ROOT, disk);
             } finally {
                 Files.deleteIfExists(disk);
             }
+        }
+
+        private List<Image.Part> parts(ImageStore store) throws IOException {
+            boolean fromKernel = kernel != null || initramfs != null || root != null || oci != null;
+            if (fromKernel == (cloud != null) || (root != null && oci != null)) {
+                throw new InvalidInputException(
+                        "an image of your own has --cloud alone, or any of --kernel, --initramfs and either --root or --oci");
+            }
+            if (cloud != null) {
+                long bytes = CloudDisk.diskBytes(cloud);
+                Image.Part part = store.add(Image.Role.CLOUD, cloud);
+                terminal.err().println("its machines need a provider that offers " + (bytes >> 20) + " MiB of disk");
+                return List.of(part);
+            }
+            List<Image.Part> parts = new ArrayList<>();
+            parts.add(part(store, Image.Role.KERNEL, kernel));
+            parts.add(part(store, Image.Role.INITRAMFS, initramfs));
+            if (root != null) {
+                parts.add(Files.isDirectory(root) ? packed(store, root) : store.add(Image.Role.ROOT, root));
+            } else if (oci != null) {
+                parts.add(packed(store, oci));
+            }
+            return parts;
         }
 
         @Override
@@ -173,17 +215,7 @@ final class MachineImageCommand implements Callable<Integer> {
             ImageStore store = store(node);
             try {
                 ImageStore.requireName(name);
-                List<Image.Part> parts = new ArrayList<>();
-                if (kernel == null && initramfs == null && root == null) {
-                    throw new InvalidInputException(
-                            "an image of your own has --root, or --kernel and --initramfs, or all of them");
-                }
-                parts.add(part(store, Image.Role.KERNEL, kernel));
-                parts.add(part(store, Image.Role.INITRAMFS, initramfs));
-                if (root != null) {
-                    parts.add(Files.isDirectory(root) ? packed(store, root) : store.add(Image.Role.ROOT, root));
-                }
-                Image image = new Image(parts);
+                Image image = new Image(parts(store));
                 store.name(name, image);
                 describe(terminal, name, image);
                 return CliExit.HELD.code();

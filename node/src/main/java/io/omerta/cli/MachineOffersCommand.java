@@ -33,7 +33,18 @@ final class MachineOffersCommand implements Callable<Integer> {
             terminal.out().println("nobody who can be reached offers machines");
         } else {
             List<List<String>> rows = new ArrayList<>();
-            rows.add(List.of("provider", "credits/h", "free", "cpus", "MiB", "disk", "hours", "ms away", "confined"));
+            rows.add(List.of(
+                    "provider",
+                    "credits/h",
+                    "free",
+                    "cpus",
+                    "MiB",
+                    "disk",
+                    "hours",
+                    "ms away",
+                    "confined",
+                    "accel",
+                    "boot s"));
             for (JsonNode offer : offers) {
                 rows.add(List.of(
                         offer.path("provider").asText().substring(0, 12),
@@ -46,9 +57,13 @@ final class MachineOffersCommand implements Callable<Integer> {
                                 : "" + (offer.path("scratch_bytes").asLong() >> 20),
                         offer.path("hours").asText(),
                         offer.path("round_trip_ms").asText(),
-                        offer.path("confined").asBoolean() ? "yes" : "no"));
+                        offer.path("confined").asBoolean() ? "yes" : "no",
+                        offer.path("accelerator").asText(),
+                        offer.path("boot_seconds").asLong() == 0
+                                ? ""
+                                : offer.path("boot_seconds").asText()));
             }
-            new TextTable(rows, List.of(false, true, true, true, true, true, true, true, false))
+            new TextTable(rows, List.of(false, true, true, true, true, true, true, true, false, false, true))
                     .print(terminal.out(), TextTable.widthColumns(terminal));
         }
         return CliExit.HELD.code();

@@ -2,14 +2,24 @@ package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.Wish;
 import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** What a machine is to be like. */
@@ -50,7 +60,8 @@ final class MachineWishOptions {
             paramLabel = "SIZE",
             description =
                     "A second disk of this size, which the provider encrypts; an image of your own finds its name in"
-                            + " omerta.scratch of the kernel's command line, the small one mounts it at /scratch.")
+                            + " omerta.scratch of the kernel's command line, the small one mounts it at /scratch."
+                            + " With a cloud image, the size of its only disk (default: the image's).")
     private String disk = "";
 
     @Option(
@@ -79,6 +90,30 @@ final class MachineWishOptions {
                             + " other as worker-0.swarm, worker-1.swarm and so on (default: it is alone).")
     private String network = "";
 
+    @Option(
+            names = "--user-data",
+            paramLabel = "FILE",
+            description = "Text that it finds at http://10.0.2.2/user-data, where cloud-init looks; up to 64 KiB.")
+    private @Nullable Path userData;
+
+    private static String text(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(Wish.USER_DATA_BYTES_MAX + 1);
+            if (bytes.length > Wish.USER_DATA_BYTES_MAX) {
+                throw new InvalidInputException(
+                        "--user-data: " + file + " has more than 64 KiB; \"omerta machine copy\" brings larger files");
+            }
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw new InvalidInputException("--user-data: " + file + " is no text in UTF-8", e);
+        } catch (IOException e) {
+            throw new InvalidInputException("--user-data: " + file + ": " + FileTrouble.reason(e), e);
+        }
+    }
+
     ObjectNode command() {
         ObjectNode command = DeskClient.command("request")
                 .put("image", image)
@@ -87,6 +122,9 @@ final class MachineWishOptions {
                 .put("scratch_bytes", disk.isEmpty() ? 0 : bytes("--disk", disk))
                 .put("seconds", seconds())
                 .put("network", network);
+        if (userData != null) {
+            command.put("user_data", text(userData));
+        }
         ArrayNode providers = command.putArray("from");
         from.forEach(providers::add);
         ArrayNode places = command.putArray("allow");

@@ -1,6 +1,8 @@
 package io.omerta.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
 import io.omerta.node.service.NodeExamination;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,10 @@ final class NodeDoctorCommand implements Callable<Integer> {
                     good ? MachineCheck.Status.OK : MachineCheck.Status.FAIL,
                     good ? "can be used" : finding.problem(),
                     ""));
+        }
+        if (checks.stream().noneMatch(check -> check.status() == MachineCheck.Status.FAIL)
+                && NodeConfig.read(node.folder().config()).get(ConfigKey.MACHINES) == ConfigKey.MachineKind.QEMU) {
+            checks.add(RentingCheck.check());
         }
         return DoctorCommand.report(terminal, checks, json);
     }

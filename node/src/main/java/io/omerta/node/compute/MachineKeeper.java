@@ -1,5 +1,6 @@
 package io.omerta.node.compute;
 
+import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class MachineKeeper implements AutoCloseable {
 
     private static final int FAILURES_MAX = 1_000;
     private static final long CLOSING_SECONDS = 60;
-    private static final long RETRY_SECONDS = 10;
+    private static final long RETRY_SECONDS = 2;
     private static final long RETRY_SECONDS_MAX = 300;
 
     private final Machines machines;
@@ -132,7 +133,9 @@ final class MachineKeeper implements AutoCloseable {
                     failures.clear();
                 }
                 failures.put(session, String.valueOf(e.getMessage()));
-                troubles.accept("machine of session " + session.toHex() + " was not made: " + e.getMessage());
+                // What the machine wrote is its consumer's, and stays out of the log.
+                troubles.accept("machine of session " + session.toHex() + " was not made: "
+                        + String.valueOf(e.getMessage()).split("; its console|\n", 2)[0]);
                 tenant.failed(session);
             }
             remove(session, RETRY_SECONDS);
@@ -148,7 +151,10 @@ final class MachineKeeper implements AutoCloseable {
                 left.remove(session);
             }
         } catch (IOException | RuntimeException e) {
-            removeLater(session, String.valueOf(e.getMessage()), retrySeconds);
+            removeLater(
+                    session,
+                    e instanceof IOException file ? FileTrouble.describe(file) : String.valueOf(e.getMessage()),
+                    retrySeconds);
         }
     }
 

@@ -1,6 +1,9 @@
 package io.omerta.node.compute;
 
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.store.FileJournal;
+import io.omerta.node.store.JournalException;
+import io.omerta.protocol.chain.Journal;
 import io.omerta.protocol.wire.Hash;
 import java.io.Closeable;
 import java.io.IOException;
@@ -9,13 +12,16 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +39,9 @@ final class MachineRoom implements Closeable {
 
     private final Machines machines;
     private final Path folder;
-    private final FileJournal journal;
+    private final UnaryOperator<Journal> watched;
+    private FileJournal journal;
+    private boolean failed;
     private final Set<Hash> present = new LinkedHashSet<>();
 
     /**
@@ -43,6 +51,13 @@ final class MachineRoom implements Closeable {
      * @param troubles is told what could not be removed
      */
     MachineRoom(Machines machines, Path folder, Consumer<String> troubles) throws IOException {
+        this(machines, folder, troubles, UnaryOperator.identity());
+    }
+
+    /** @param watched stands between the room and what it writes to its journal */
+    MachineRoom(Machines machines, Path folder, Consumer<String> troubles, UnaryOperator<Journal> watched)
+            throws IOException {
+        this.watched = watched;
         this.machines = machines;
         this.folder = Files.createDirectories(folder);
         this.journal = FileJournal.open(folder.resolve(JOURNAL));
@@ -54,18 +69,34 @@ final class MachineRoom implements Closeable {
                 present.remove(session);
             }
         }
+        adoptFolders(troubles);
         for (Hash session : present()) {
             try {
                 remove(session);
             } catch (IOException e) {
-                troubles.accept("machine of session " + session.toHex() + " is still there: " + e.getMessage());
+                troubles.accept(
+                        "machine of session " + session.toHex() + " is still there: " + FileTrouble.describe(e));
             }
         }
-        journal.replace(present.stream().map(left -> entry(MADE, left)).toList());
+        if (!failed) {
+            watched.apply(journal)
+                    .replace(present.stream().map(left -> entry(MADE, left)).toList());
+        }
+    }
+
+    /** If the journal was lost, a folder's name says enough of its session to find the rest of the machine. */
+    private void adoptFolders(Consumer<String> troubles) throws IOException {
         try (Stream<Path> content = Files.list(folder)) {
             for (Path path : content.filter(Files::isDirectory).toList()) {
-                if (present.stream().noneMatch(left -> folderOf(left).equals(path))) {
-                    delete(path); // the journal was lost
+                String name = path.getFileName().toString();
+                if (!name.matches("[0-9a-f]{16}|[0-9a-f]{64}")) {
+                    try {
+                        delete(path);
+                    } catch (IOException e) {
+                        troubles.accept("a folder among the machines cannot be deleted: " + FileTrouble.describe(e));
+                    }
+                } else if (present.stream().noneMatch(left -> folderOf(left).equals(path))) {
+                    present.add(Hash.of(Arrays.copyOf(HexFormat.of().parseHex(name), Hash.BYTES)));
                 }
             }
         }
@@ -76,7 +107,11 @@ final class MachineRoom implements Closeable {
             note(MADE, session);
             present.add(session);
         }
-        return machines.create(session, Files.createDirectories(folderOf(session)));
+        return machines.create(
+                session,
+                Files.createDirectories(
+                        folderOf(session),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
     }
 
     /** Removes a machine, if there is one, and everything that belongs to it. */
@@ -124,13 +159,26 @@ final class MachineRoom implements Closeable {
                 .array();
     }
 
-    private void note(byte what, Hash session) {
-        journal.append(entry(what, session));
-        journal.sync();
+    private void note(byte what, Hash session) throws IOException {
+        try {
+            if (failed) { // a journal takes nothing after a failed write, but a full disk may have room again
+                journal = FileJournal.open(folder.resolve(JOURNAL));
+                failed = false;
+            }
+            Journal written = watched.apply(journal);
+            written.append(entry(what, session));
+            written.sync();
+        } catch (JournalException e) {
+            close();
+            failed = true;
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     @Override
     public synchronized void close() throws IOException {
-        journal.close();
+        if (!failed) {
+            journal.close();
+        }
     }
 }

@@ -15,6 +15,11 @@ public interface Machines {
         /** The key with which it signs, made in it. */
         PeerId key();
 
+        /** The hash of what it was made of, which its provider signs; zeros if nothing was ordered. */
+        default ByteString madeOf() {
+            return ByteString.of(new byte[Hash.BYTES]);
+        }
+
         /** Where the consumer reaches it, host and port. */
         String endpoint();
 

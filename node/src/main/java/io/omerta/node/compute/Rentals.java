@@ -81,8 +81,6 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
     /** Where a session is. */
     private record Place(Form form, String state) {}
 
-    private static final int TUNNEL_KEY_BYTES = 32;
-
     private final MachineKeeper keeper;
     private final BiPredicate<Hash, PeerId> connected;
     private final Map<Hash, Place> places = new ConcurrentHashMap<>();
@@ -161,7 +159,7 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
                             form,
                             form.ready(),
                             machine.key(),
-                            ByteString.of(new byte[TUNNEL_KEY_BYTES]),
+                            machine.madeOf(),
                             new Text(machine.endpoint())));
         }
 

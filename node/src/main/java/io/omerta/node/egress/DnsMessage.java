@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -102,12 +103,26 @@ record DnsMessage(int id, String name, int type, ByteBuffer section) {
         return question.array();
     }
 
+    /** Whether a message answers a question: it has its number and repeats it (RFC 5452, 9.1). */
+    static boolean answers(byte[] question, byte[] message) {
+        return message.length >= question.length
+                && Arrays.equals(question, 0, 2, message, 0, 2)
+                && (message[2] & 0x80) != 0
+                && Arrays.equals(question, HEADER_BYTES, question.length, message, HEADER_BYTES, question.length);
+    }
+
+    /** Whether an answer says that its server cannot tell, which is not that there is no such name. */
+    static boolean isFailure(byte[] answer) {
+        int code = answer[3] & 15;
+        return code != OK && code != NO_SUCH_NAME;
+    }
+
     /** The addresses in the answer to a question; what cannot be read has none. */
     static List<Integer> addresses(byte[] question, byte[] answer) {
         List<Integer> addresses = new ArrayList<>();
         try {
             ByteBuffer rest = ByteBuffer.wrap(answer);
-            if (rest.getShort(0) != ByteBuffer.wrap(question).getShort(0)) {
+            if (!answers(question, answer)) {
                 return addresses;
             }
             int answers = Short.toUnsignedInt(rest.getShort(6));

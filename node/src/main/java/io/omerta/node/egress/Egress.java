@@ -69,6 +69,7 @@ public final class Egress implements Tunnels.Worker {
     private final Deque<byte[]> asked = new ArrayDeque<>();
     private final Map<Stream, Consumer<Boolean>> greetings = new HashMap<>();
     private @Nullable PrivateNetwork network;
+    private @Nullable StartData startData;
     private int number;
     private boolean closed;
 
@@ -114,6 +115,11 @@ public final class Egress implements Tunnels.Worker {
         theirNetwork.add(ownNumber, this);
     }
 
+    /** Answers the machine at its router from now on. */
+    public void serve(StartData data) {
+        startData = data;
+    }
+
     private @Nullable Egress neighbour(int address) {
         return network == null ? null : network.at(address);
     }
@@ -143,6 +149,12 @@ public final class Egress implements Tunnels.Worker {
         Target target = stream.target();
         if (network != null && PrivateNetwork.covers(target.address())) {
             askNeighbour(stream);
+            return;
+        }
+        if (startData != null && target.address() == Addresses.ROUTER && target.port() == StartData.PORT) {
+            stream.accept();
+            pumps.put(stream, new StartDataPump(stream, startData));
+            line.touch();
             return;
         }
         boolean local = target.address() == Addresses.CONSUMER;

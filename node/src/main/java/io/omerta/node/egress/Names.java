@@ -43,12 +43,21 @@ public interface Names {
             try (DatagramSocket socket = new DatagramSocket()) {
                 socket.connect(server);
                 for (int timeoutMillis : new int[] {1_000, 3_000}) {
-                    socket.setSoTimeout(timeoutMillis);
+                    long until = System.nanoTime() + timeoutMillis * 1_000_000L;
                     socket.send(new DatagramPacket(question, question.length));
                     try {
-                        DatagramPacket packet = new DatagramPacket(answer, answer.length);
-                        socket.receive(packet);
-                        return DnsMessage.addresses(question, Arrays.copyOf(answer, packet.getLength()));
+                        for (long left = timeoutMillis; left > 0; left = (until - System.nanoTime()) / 1_000_000) {
+                            socket.setSoTimeout((int) left);
+                            DatagramPacket packet = new DatagramPacket(answer, answer.length);
+                            socket.receive(packet);
+                            byte[] message = Arrays.copyOf(answer, packet.getLength());
+                            if (DnsMessage.answers(question, message)) {
+                                if (DnsMessage.isFailure(message)) {
+                                    throw new IOException("the name server " + server + " cannot tell");
+                                }
+                                return DnsMessage.addresses(question, message);
+                            }
+                        }
                     } catch (SocketTimeoutException silent) {
                         // The question or the answer was lost.
                     }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,11 @@ public final class GuestCard {
     private static final int ECHO = 8;
     private static final int ARP_BYTES = 28;
     private static final int CONNECTIONS_MAX = Tunnel.STREAMS_MAX;
+    private static final int UNANSWERED_MAX = 128;
     private static final long QUESTION_EVERY_NANOS = 2_000_000_000L;
+
+    /** Somebody waits for the first answer. */
+    private static final long FIRST_QUESTIONS_NANOS = 200_000_000;
 
     /** From here on the node chooses ports for connections to the machine. */
     private static final int FIRST_PORT = 20_000;
@@ -37,6 +42,7 @@ public final class GuestCard {
     private final Map<Stream, Connection> byStream = new HashMap<>();
     private final Map<FrameFault, Long> faults = new EnumMap<>(FrameFault.class);
     private @Nullable Tunnel tunnel;
+    private Consumer<FrameFault> onDrop = fault -> {};
     private long questionAt;
     private long answeredAt = Long.MIN_VALUE;
     private int nextPort;
@@ -75,6 +81,12 @@ public final class GuestCard {
 
     private void drop(FrameFault fault) {
         faults.merge(fault, 1L, Long::sum);
+        onDrop.accept(fault);
+    }
+
+    /** Sets who is told of each frame that is dropped. */
+    public void onDrop(Consumer<FrameFault> listener) {
+        onDrop = listener;
     }
 
     /** The node stands for every address but the machine's own: so what is forbidden is refused, and not looked for. */
@@ -190,6 +202,10 @@ public final class GuestCard {
     }
 
     private void begin(Segment segment, long now) {
+        if (unanswered() >= UNANSWERED_MAX) {
+            drop(FrameFault.TOO_MANY); // not refused: the machine asks again, as of any busy server
+            return;
+        }
         Stream stream = tunnel == null || connections.size() >= CONNECTIONS_MAX
                 ? null
                 : tunnel.open(new Target(segment.to(), segment.toPort()), now);
@@ -199,6 +215,11 @@ public final class GuestCard {
         } else {
             add(new Connection(frames, machine, segment, stream, random.getAsInt()));
         }
+    }
+
+    /** Connections that are asked for: each keeps a socket of the consumer busy. */
+    private long unanswered() {
+        return byStream.keySet().stream().filter(Stream::isAsking).count();
     }
 
     private void add(Connection connection) {
@@ -282,7 +303,7 @@ public final class GuestCard {
     /** Does what is due: asks the machine whether it is there, and repeats what it did not acknowledge. */
     public void tick(long now) {
         if (questionAt <= now) {
-            questionAt = now + QUESTION_EVERY_NANOS;
+            questionAt = now + (answeredAt == Long.MIN_VALUE ? FIRST_QUESTIONS_NANOS : QUESTION_EVERY_NANOS);
             ask(1, Addresses.ROUTER, machine);
         }
         for (Iterator<Connection> i = connections.values().iterator(); i.hasNext(); ) {

@@ -12,7 +12,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
-import io.omerta.node.guest.FrameFault;
 import io.omerta.node.guest.Frames;
 import io.omerta.node.guest.GuestCard;
 import io.omerta.node.stream.Reason;
@@ -24,7 +23,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +62,7 @@ public final class CardSocket implements Tunnels.Worker {
             Function<byte[], Optional<byte[][]>> signing,
             Runnable ended) {
         this.card = new GuestCard(order.address(), frames, new SecureRandom()::nextInt);
+        card.onDrop(fault -> tunnels.traffic().drop("frame_" + fault.name().toLowerCase(Locale.ROOT)));
         this.signing = signing;
         this.ended = ended;
         ChannelFuture bound = new ServerBootstrap()
@@ -239,11 +239,6 @@ public final class CardSocket implements Tunnels.Worker {
     /** Whether the consumer has tried to reach the machine, which it does when it knows that it is there; from any thread. */
     boolean wasCalled() {
         return called;
-    }
-
-    /** Frames of the machine that were dropped, by reason. */
-    Map<FrameFault, Long> faults() {
-        return card.faults();
     }
 
     /** Ends the card; from any thread. */

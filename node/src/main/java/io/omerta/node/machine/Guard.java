@@ -1,6 +1,5 @@
 package io.omerta.node.machine;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,11 +11,12 @@ import java.util.concurrent.TimeUnit;
  * when the last one who could write there is gone, and then kills the program.
  */
 final class Guard {
-    /** A file may have so many blocks of 512 bytes: enough for what the program says of itself. */
-    private static final long BLOCKS = 8_192;
+    private static final int BLOCK_BYTES = 512;
 
-    private static final String SCRIPT = "ulimit -c 0; ulimit -f BLOCKS; trap 'kill -9 $p 2>/dev/null' EXIT;"
-            + " nice -n 10 \"$@\" </dev/null & p=$!; while read -r x; do :; done";
+    /** The shell lets go of the output, so that its end is the program's. */
+    private static final String SCRIPT =
+            "ulimit -c 0; ulimit -n 256; ulimit -f BLOCKS; trap 'kill -9 $p 2>/dev/null' EXIT;"
+                    + " nice -n 10 \"$@\" </dev/null & p=$!; exec >/dev/null 2>&1; while read -r x; do :; done";
 
     private static final long END_SECONDS = 5;
 
@@ -29,18 +29,30 @@ final class Guard {
     /**
      * Starts a program.
      *
-     * @param log takes what the program says of itself
-     * @param fileBytes longest file that it writes otherwise
+     * @param folder in which it runs
+     * @param fileBytes longest file that it may write
      */
-    static Guard start(List<String> command, Path log, long fileBytes) throws IOException {
-        String script = SCRIPT.replace("BLOCKS", "" + (BLOCKS + fileBytes / 512));
+    static Guard start(List<String> command, Path folder, long fileBytes) throws IOException {
+        String script = SCRIPT.replace("BLOCKS", "" + (fileBytes / BLOCK_BYTES));
         List<String> guarded = new ArrayList<>(List.of("/bin/sh", "-c", script, "omerta-machine"));
         guarded.addAll(command);
-        ProcessBuilder builder = new ProcessBuilder(guarded)
-                .redirectOutput(new File("/dev/null"))
-                .redirectError(log.toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(guarded).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().keySet().retainAll(List.of("PATH"));
         return new Guard(builder.start());
+    }
+
+    /** @param ended is called, perhaps twice, when the program or its guard has ended */
+    void watch(Console console, Runnable ended) {
+        var unused = shell.onExit().thenRun(ended);
+        Thread reader = new Thread(
+                () -> {
+                    console.read(shell.getInputStream());
+                    ended.run();
+                },
+                "console");
+        reader.setDaemon(true);
+        reader.start();
     }
 
     /** Ends the program, and waits for the guard. */

@@ -1,6 +1,12 @@
 package io.omerta.node.machine;
 
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,7 +17,9 @@ public record Image(List<Part> parts) {
         KERNEL,
         INITRAMFS,
         /** A file system, read-only; what the machine changes stays in its memory. */
-        ROOT
+        ROOT,
+        /** A cloud image: a whole disk as qcow2, with its own boot loader and cloud-init. It is an image's only part. */
+        CLOUD
     }
 
     /**
@@ -24,13 +32,15 @@ public record Image(List<Part> parts) {
     /** More is no image but an attempt to fill a disk. */
     public static final long PART_BYTES_MAX = 8L << 30;
 
+    private static final List<List<Role>> KINDS = List.of(
+            List.of(Role.KERNEL, Role.INITRAMFS), List.of(Role.KERNEL, Role.INITRAMFS, Role.ROOT), List.of(Role.CLOUD));
+
     public Image {
         parts = List.copyOf(parts);
-        if (parts.size() > Role.values().length
-                || parts.stream().map(Part::role).distinct().count() < parts.size()
-                || parts.stream().noneMatch(part -> part.role() == Role.KERNEL)
-                || parts.stream().noneMatch(part -> part.role() == Role.INITRAMFS)) {
-            throw new IllegalArgumentException("an image has one kernel, one initramfs and at most one root");
+        List<Role> roles = parts.stream().map(Part::role).sorted().toList();
+        if (!KINDS.contains(roles)) {
+            throw new IllegalArgumentException(
+                    "an image has one kernel, one initramfs and at most one root, or is one cloud image");
         }
         if (parts.stream().anyMatch(part -> part.bytes() < 1 || part.bytes() > PART_BYTES_MAX)) {
             throw new IllegalArgumentException("a part of an image has 1 byte to 8 GiB");
@@ -39,6 +49,19 @@ public record Image(List<Part> parts) {
 
     public Optional<Part> part(Role role) {
         return parts.stream().filter(part -> part.role() == role).findFirst();
+    }
+
+    /** The SHA-256 that stands for a machine of this image and a size. */
+    public ByteString digest(MachineSize size) {
+        List<Value> values = new ArrayList<>();
+        parts.stream().sorted(Comparator.comparing(Part::role)).forEach(part -> values.add(part.hash()));
+        values.addAll(List.of(
+                new Value.Int(size.cpus()), new Value.Int(size.memoryBytes()), new Value.Int(size.scratchBytes())));
+        return ByteString.of(ImageStore.sha256().digest(CanonicalEncoder.encode(ValueList.of(values))));
+    }
+
+    public boolean isCloud() {
+        return part(Role.CLOUD).isPresent();
     }
 
     public long bytes() {

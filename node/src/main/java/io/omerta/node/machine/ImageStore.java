@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -38,9 +39,13 @@ public final class ImageStore {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9._-]{0,63}";
     private static final String SUFFIX = ".json";
+    private static final String FETCHED = "fetched";
 
     /** For how long a part is kept that nobody uses and no name leads to. */
     private static final Duration KEPT = Duration.ofDays(7);
+
+    /** No image or machine takes the last of a disk: a node that cannot write its journal has to stop. */
+    private static final long RESERVE_BYTES = 64 << 20;
 
     private final Path folder;
     private final Path parts;
@@ -49,6 +54,11 @@ public final class ImageStore {
     public ImageStore(Path folder) throws IOException {
         this.folder = folder;
         this.parts = Files.createDirectories(folder.resolve("parts"));
+    }
+
+    /** What images and machines may still take of the disk. */
+    public long spareBytes() {
+        return Math.max(0, parts.toFile().getUsableSpace() - RESERVE_BYTES);
     }
 
     /** Where a part is, or will be. */
@@ -100,7 +110,7 @@ public final class ImageStore {
 
     /** @throws IOException if it does not come whole, or is something else than it should be; nothing of it stays then */
     public void receive(Image.Part part, Source source) throws IOException {
-        Path draft = Files.createTempFile(parts, "part", ".draft");
+        Path draft = Files.createTempFile(parts, FETCHED, ".draft");
         try {
             MessageDigest digest = sha256();
             long[] bytes = {0};
@@ -117,7 +127,7 @@ public final class ImageStore {
             if (!Hash.of(digest.digest()).equals(part.hash())) {
                 throw new IOException("a part of the image is damaged: its hash is another");
             }
-            Files.move(draft, file(part), StandardCopyOption.ATOMIC_MOVE);
+            keep(draft, file(part));
         } finally {
             Files.deleteIfExists(draft);
         }
@@ -125,6 +135,15 @@ public final class ImageStore {
 
     /** Copies a file into the store. */
     public Image.Part add(Image.Role role, Path file) throws IOException {
+        long bytes = Files.size(file);
+        if (bytes > Image.PART_BYTES_MAX) {
+            throw new IOException(file + " has " + (bytes >> 20) + " MiB, and a part of an image at most "
+                    + (Image.PART_BYTES_MAX >> 20));
+        }
+        if (bytes > spareBytes()) {
+            throw new IOException(file + " has " + (bytes >> 20) + " MiB, and the disk of " + folder + " has "
+                    + (spareBytes() >> 20) + " to spare");
+        }
         Path draft = Files.createTempFile(parts, "part", ".draft");
         try {
             MessageDigest digest = sha256();
@@ -132,14 +151,22 @@ public final class ImageStore {
                 Files.copy(in, draft, StandardCopyOption.REPLACE_EXISTING);
             }
             Image.Part part = new Image.Part(role, Hash.of(digest.digest()), Files.size(draft));
-            Files.move(draft, file(part), StandardCopyOption.ATOMIC_MOVE);
+            keep(draft, file(part));
             return part;
         } finally {
             Files.deleteIfExists(draft);
         }
     }
 
-    private static MessageDigest sha256() {
+    /** A file is believed by its name, which it therefore gets only when a power failure cannot change it. */
+    private static void keep(Path draft, Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -157,8 +184,12 @@ public final class ImageStore {
                 .put("sha256", part.hash().toHex())
                 .put("bytes", part.bytes()));
         Path draft = Files.createTempFile(folder, "name", ".draft");
-        JSON.writerWithDefaultPrettyPrinter().writeValue(draft.toFile(), json);
-        Files.move(draft, folder.resolve(name + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+        try {
+            JSON.writerWithDefaultPrettyPrinter().writeValue(draft.toFile(), json);
+            keep(draft, folder.resolve(name + SUFFIX));
+        } finally {
+            Files.deleteIfExists(draft);
+        }
     }
 
     /** @throws IllegalArgumentException if no image can have this name */
@@ -234,11 +265,25 @@ public final class ImageStore {
         return true;
     }
 
-    /** Drops parts that nobody has used for a week. */
+    /** Drops what an earlier life of the node was receiving when it ended. */
+    public void forgetHalfReceived() throws IOException {
+        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(parts, FETCHED + "*")) {
+            for (Path draft : drafts) {
+                Files.delete(draft);
+            }
+        }
+    }
+
+    /**
+     * Drops parts that nobody has used for a week, and that no name leads to.
+     *
+     * @throws IOException if it cannot be told where a name leads; nothing is dropped then
+     */
     public void forgetUnused() throws IOException {
-        List<Hash> named = all().values().stream()
-                .flatMap(image -> image.parts().stream().map(Image.Part::hash))
-                .toList();
+        List<Hash> named = new ArrayList<>();
+        for (String name : names()) {
+            find(name).ifPresent(image -> image.parts().forEach(part -> named.add(part.hash())));
+        }
         try (Stream<Path> files = Files.list(parts)) {
             for (Path file : files.toList()) {
                 boolean old = Files.getLastModifiedTime(file)

@@ -24,7 +24,12 @@ final class Leftovers {
 
     /** @throws IOException if one does not end */
     static void end(String name) throws IOException {
-        List<ProcessHandle> left = of(name);
+        for (List<ProcessHandle> left = of(name); !left.isEmpty(); left = of(name)) {
+            end(left); // one of them may just have started another
+        }
+    }
+
+    private static void end(List<ProcessHandle> left) throws IOException {
         left.forEach(ProcessHandle::destroyForcibly);
         for (ProcessHandle process : left) {
             try {

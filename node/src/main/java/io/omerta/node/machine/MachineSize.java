@@ -5,7 +5,7 @@ package io.omerta.node.machine;
  *
  * @param cpus processors that it sees
  * @param memoryBytes of which it also makes its disk
- * @param scratchBytes of a second disk, which is encrypted; 0 for none
+ * @param scratchBytes of the disk that it can write, which is encrypted: a second one, or that of a cloud image; 0 for none
  */
 public record MachineSize(int cpus, long memoryBytes, long scratchBytes) {
     private static final long MEBIBYTE = 1L << 20;
@@ -16,8 +16,8 @@ public record MachineSize(int cpus, long memoryBytes, long scratchBytes) {
     /** Less does not boot. */
     public static final long MEMORY_BYTES_MIN = 128 * MEBIBYTE;
 
-    private static final long SCRATCH_BYTES_MIN = 64 * MEBIBYTE;
-    private static final long SCRATCH_BYTES_MAX = 16L << 40;
+    static final long SCRATCH_BYTES_MIN = 64 * MEBIBYTE;
+    static final long SCRATCH_BYTES_MAX = 16L << 40;
 
     public MachineSize {
         if (cpus < 1 || memoryBytes < MEMORY_BYTES_MIN) {
@@ -40,6 +40,11 @@ public record MachineSize(int cpus, long memoryBytes, long scratchBytes) {
     /** What the provider's computer spends on it. */
     public long spentBytes() {
         return memoryBytes + OVERHEAD_BYTES;
+    }
+
+    /** The most that its disk takes of the provider's: beside the content a header with the key, and tables. */
+    public long spentDiskBytes() {
+        return scratchBytes == 0 ? 0 : scratchBytes + scratchBytes / 1_024 + 16 * MEBIBYTE;
     }
 
     /** Whether a machine of this size has room in one of another. */

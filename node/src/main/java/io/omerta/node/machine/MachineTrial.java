@@ -29,7 +29,10 @@ public final class MachineTrial {
         Accelerator.Choice choice = Accelerator.Choice.ofUser();
         Accelerator best = choice.best();
         if (best != Accelerator.TCG && runs(check, best)) {
-            return "at full speed (" + best + ")";
+            return "at full speed (" + best + ")"
+                    + (choice.isProved()
+                            ? ""
+                            : " if that boots Linux, too; \"omerta devnet --machines qemu\" finds out");
         }
         String slow = "emulated in software, ten times slower than they could be: ";
         if (!runs(check, Accelerator.TCG)) {

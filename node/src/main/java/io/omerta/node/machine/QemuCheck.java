@@ -49,12 +49,17 @@ public record QemuCheck(String program, String version, boolean confined) {
         int major = Integer.parseInt(version.group(1));
         int minor = Integer.parseInt(version.group(2));
         if (major < MAJOR_MIN || (major == MAJOR_MIN && minor < MINOR_MIN)) {
-            throw new IOException(
-                    "QEMU " + major + "." + minor + " is too old: machines need " + MAJOR_MIN + "." + MINOR_MIN);
+            throw new IOException("QEMU " + major + "." + minor + " is too old: machines need " + MAJOR_MIN + "."
+                    + MINOR_MIN + ", which Debian has from 12 on and Ubuntu from 24.04 on");
         }
         boolean confined = output(List.of("bwrap", "--ro-bind", "/", "/", "--unshare-all", "true"))
                 .isPresent();
         return new QemuCheck(program, major + "." + minor, confined);
+    }
+
+    /** @throws IOException if machines can have no disks here, with the remedy */
+    public void requireDisks() throws IOException {
+        ScratchDisk.requireProgram();
     }
 
     /** What a program prints, or nothing if it is missing or fails. */

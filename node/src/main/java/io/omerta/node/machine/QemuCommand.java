@@ -3,12 +3,16 @@ package io.omerta.node.machine;
 import io.omerta.node.guest.Addresses;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command line of a machine. It has a card, a console in memory and what it starts from, all read-only, and no other
- * device; the program behind it sees its folder and {@code /usr}, no network and no other process.
+ * The command line of a machine. It has a card, a console on the standard output, what it starts from, all read-only, and
+ * perhaps a disk; the program behind it sees its folder and {@code /usr}, no network and no other process.
  */
 record QemuCommand(String program, boolean confined) {
     private static final List<String> CONFINEMENT = List.of(
@@ -38,10 +42,10 @@ record QemuCommand(String program, boolean confined) {
     private static final String SANDBOX = "on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny";
 
     /**
-     * Gives the whole line.
+     * Gives the whole line, to be run in the machine's folder.
      *
      * @param name by which the machine's processes are found again
-     * @param scratch its second disk, if it has one
+     * @param scratch the disk that it can write, if it has one
      */
     List<String> of(
             String name,
@@ -50,62 +54,95 @@ record QemuCommand(String program, boolean confined) {
             ImageStore images,
             Accelerator accelerator,
             @Nullable ScratchDisk scratch) {
-        Path kernel = images.file(order.image().part(Image.Role.KERNEL).orElseThrow());
-        Path initramfs = images.file(order.image().part(Image.Role.INITRAMFS).orElseThrow());
-        Path root = order.image().part(Image.Role.ROOT).map(images::file).orElse(null);
         List<String> command = new ArrayList<>();
-        String own = folder.toString();
-        String kernelAt = kernel.toString();
-        String initramfsAt = initramfs.toString();
-        String rootAt = String.valueOf(root);
-        String keyAt = scratch == null ? "" : scratch.key().toString();
         if (confined) {
-            command.addAll(List.of("bwrap", "--bind", own, "/m"));
+            command.addAll(List.of("bwrap", "--bind", folder.toAbsolutePath().toString(), "/m", "--chdir", "/m"));
             command.addAll(CONFINEMENT);
             if (accelerator == Accelerator.KVM) {
                 command.addAll(List.of("--dev-bind", "/dev/kvm", "/dev/kvm"));
             }
-            command.addAll(List.of("--ro-bind", kernelAt, "/k", "--ro-bind", initramfsAt, "/i"));
-            if (root != null) {
-                command.addAll(List.of("--ro-bind", rootAt, "/r"));
-            }
-            if (scratch != null) {
-                command.addAll(List.of("--ro-bind", keyAt, "/s"));
-            }
-            command.addAll(List.of("--chdir", "/m"));
-            own = "/m";
-            kernelAt = "/k";
-            initramfsAt = "/i";
-            rootAt = "/r";
-            keyAt = "/s";
         }
+        Map<Image.Role, String> parts = new EnumMap<>(Image.Role.class);
+        for (Image.Part part : order.image().parts()) {
+            parts.put(
+                    part.role(),
+                    shown(images.file(part), "/" + part.role().name().toLowerCase(Locale.ROOT), command));
+        }
+        String key = scratch == null ? "" : shown(scratch.key(), "/key", command);
         command.addAll(List.of(program, "-name", name, "-machine", "q35"));
         command.addAll(accelerator.options());
         command.addAll(List.of(
                 "-smp", "" + order.size().cpus(), "-m", "" + order.size().mebibytes()));
         command.addAll(List.of("-nodefaults", "-no-user-config", "-display", "none", "-monitor", "none", "-no-reboot"));
         command.addAll(List.of("-sandbox", SANDBOX));
-        command.addAll(List.of("-qmp", "unix:" + own + "/qmp,server=on,wait=off"));
-        command.addAll(List.of("-chardev", "ringbuf,id=c,size=65536", "-serial", "chardev:c"));
-        command.addAll(List.of("-kernel", kernelAt, "-initrd", initramfsAt));
+        command.addAll(List.of("-qmp", "unix:qmp,server=on,wait=off"));
+        command.addAll(List.of("-chardev", "stdio,id=c,signal=off", "-serial", "chardev:c"));
+        if (scratch != null) {
+            command.addAll(List.of("-object", "secret,id=k,file=" + key));
+        }
+        String cloud = parts.get(Image.Role.CLOUD);
+        command.addAll(
+                cloud == null
+                        ? fromKernel(order, parts, scratch)
+                        : fromCloudImage(cloud, Objects.requireNonNull(scratch)));
+        command.addAll(List.of("-object", "rng-random,id=r,filename=/dev/urandom", "-device", "virtio-rng-pci,rng=r"));
         command.addAll(List.of(
+                "-netdev",
+                "stream,id=n0,server=off,addr.type=unix,addr.path=nic",
+                "-device",
+                "virtio-net-pci,netdev=n0,romfile=,mac=" + Addresses.MACHINE_CARD));
+        return command;
+    }
+
+    /** Lets the program read a file; gives the name under which it finds it. */
+    private String shown(Path file, String inside, List<String> command) {
+        String outside = file.toAbsolutePath().toString();
+        if (confined) {
+            command.addAll(List.of("--ro-bind", outside, inside));
+        }
+        return confined ? inside : outside;
+    }
+
+    private static List<String> fromKernel(Order order, Map<Image.Role, String> parts, @Nullable ScratchDisk scratch) {
+        String root = parts.get(Image.Role.ROOT);
+        List<String> options = new ArrayList<>();
+        options.addAll(List.of("-kernel", Objects.requireNonNull(parts.get(Image.Role.KERNEL))));
+        options.addAll(List.of("-initrd", Objects.requireNonNull(parts.get(Image.Role.INITRAMFS))));
+        options.addAll(List.of(
                 "-append",
                 "console=ttyS0 quiet panic=-1 omerta.ssh=" + order.sshKey()
                         + (order.number() == Order.ALONE ? "" : " omerta.number=" + order.number())
                         + (root == null ? "" : " omerta.root=1")
                         + (scratch == null ? "" : " omerta.scratch=" + (root == null ? "vda" : "vdb"))));
         if (root != null) {
-            command.addAll(List.of("-drive", "file=" + rootAt + ",if=virtio,format=raw,readonly=on"));
+            options.addAll(List.of("-drive", "file=" + value(root) + ",if=virtio,format=raw,readonly=on"));
         }
         if (scratch != null) {
-            command.addAll(List.of("-object", "secret,id=k,file=" + keyAt));
-            String file = own + "/" + scratch.file().getFileName();
-            command.addAll(List.of("-drive", "file=" + file + ",if=virtio,format=luks,key-secret=k,discard=unmap"));
+            options.addAll(List.of(
+                    "-drive",
+                    "file=" + scratch.file().getFileName() + ",if=virtio,format=luks,key-secret=k,discard=unmap"));
         }
-        command.addAll(List.of("-object", "rng-random,id=r,filename=/dev/urandom", "-device", "virtio-rng-pci,rng=r"));
-        command.addAll(List.of(
-                "-netdev", "stream,id=n0,server=off,addr.type=unix,addr.path=" + own + "/nic",
-                "-device", "virtio-net-pci,netdev=n0,romfile=,mac=" + Addresses.MACHINE_CARD));
-        return command;
+        return options;
+    }
+
+    /** Boot loaders expect a screen; the serial number tells cloud-init where its data is.
+     * Told "nocloud", version 22 fetches that data and then does nothing with it. */
+    private static List<String> fromCloudImage(String image, ScratchDisk overlay) {
+        return List.of(
+                "-blockdev", "qcow2,node-name=image,read-only=on,file.driver=file,file.filename=" + value(image),
+                "-blockdev",
+                        "qcow2,node-name=disk,backing=image,discard=unmap,encrypt.format=luks,encrypt.key-secret=k,"
+                                + "file.driver=file,file.filename="
+                                + overlay.file().getFileName(),
+                "-device", "virtio-blk-pci,drive=disk,bootindex=0",
+                "-device", "VGA,vgamem_mb=4",
+                "-machine", "graphics=off", // so the firmware says on the console if nothing boots
+                "-boot", "reboot-timeout=1000", // and then ends the machine
+                "-smbios", "type=1,serial=ds=nocloud-net;s=http://10.0.2.2/");
+    }
+
+    /** As it stands in a list of options. */
+    private static String value(String text) {
+        return text.replace(",", ",,");
     }
 }

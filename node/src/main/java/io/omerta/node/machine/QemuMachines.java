@@ -1,6 +1,7 @@
 package io.omerta.node.machine;
 
 import io.omerta.node.compute.Machines;
+import io.omerta.node.ops.ShortPath;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.KeyPair;
@@ -12,16 +13,17 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Machines of QEMU, each run by an ordinary user's process that sees nothing but its folder. The only way out of a machine is
@@ -36,11 +38,10 @@ public final class QemuMachines implements Machines {
     /** A quick processor that has not brought a machine up by then never will. */
     private static final long TRIAL_NANOS = 20_000_000_000L;
 
-    private static final long POLL_MILLIS = 20;
-    private static final int CONSOLE_SHOWN = 600;
+    /** A cloud image has a boot loader and a whole system to get through. */
+    private static final long CLOUD_TRIAL_NANOS = 60_000_000_000L;
 
-    /** What an encrypted disk has beside its content. */
-    private static final long SCRATCH_HEADER_BYTES = 16 << 20;
+    private static final long POLL_MILLIS = 20;
 
     private final Tunnels tunnels;
     private final ImageStore images;
@@ -48,6 +49,7 @@ public final class QemuMachines implements Machines {
     private final Accelerator.Choice accelerators;
     private final QemuCommand command;
     private final Map<Hash, Machine> machines = new ConcurrentHashMap<>();
+    private volatile long bootMillis;
 
     /**
      * @param orders what was promised for a session
@@ -65,29 +67,35 @@ public final class QemuMachines implements Machines {
         private final Hash session;
         private final Path folder;
         private final Signer signer;
+        private final ByteString madeOf;
         private final CardSocket card;
         private final Guard guard;
+        private final Console console = new Console();
         private volatile boolean ended;
+        private volatile boolean unwanted;
         private volatile Runnable onEnd = () -> {};
 
         Machine(Hash session, Path folder, Order order, Accelerator accelerator) throws IOException {
             this.session = session;
             this.folder = folder;
+            this.madeOf = order.image().digest(order.size());
             byte[] secret = new byte[KeyPair.PRIVATE_KEY_BYTES];
             new SecureRandom().nextBytes(secret);
             this.signer = new Ed25519Signer(KeyPair.ofPrivateKey(secret));
-            long scratchBytes = order.size().scratchBytes();
-            ScratchDisk scratch = scratchBytes == 0 ? null : ScratchDisk.make(nameOf(session), folder, scratchBytes);
-            this.card = CardSocket.open(tunnels, session, order, folder.resolve("nic"), this::signed, this::hasEnded);
+            ScratchDisk scratch = disk(session, folder, order);
+            try (ShortPath socket = new ShortPath(folder.resolve("nic"))) {
+                this.card = CardSocket.open(tunnels, session, order, socket.get(), this::signed, this::hasEnded);
+            }
             try {
                 this.guard = Guard.start(
                         command.of(nameOf(session), folder, order, images, accelerator, scratch),
-                        folder.resolve("log"),
-                        scratchBytes + SCRATCH_HEADER_BYTES);
+                        folder,
+                        order.size().spentDiskBytes());
             } catch (IOException e) {
                 card.close(tunnels);
                 throw e;
             }
+            guard.watch(console, this::hasEnded);
         }
 
         private void hasEnded() {
@@ -106,6 +114,11 @@ public final class QemuMachines implements Machines {
         @Override
         public PeerId key() {
             return signer.peerId();
+        }
+
+        @Override
+        public ByteString madeOf() {
+            return madeOf;
         }
 
         @Override
@@ -141,8 +154,12 @@ public final class QemuMachines implements Machines {
         boolean comesUp(long patienceNanos) throws IOException {
             long until = System.nanoTime() + patienceNanos;
             while (!(card.isAlive() && card.wasCalled())) {
-                if (ended || !machines.containsKey(session)) {
-                    throw new IOException("it has ended before it was up" + explanation());
+                if (unwanted || !machines.containsKey(session)) {
+                    throw new IOException("nobody wants it any more");
+                }
+                if (ended) {
+                    console.awaitLastWords();
+                    throw new IOException("it has ended before it was up" + console.explanation());
                 }
                 if (System.nanoTime() - until > 0) {
                     return false;
@@ -157,26 +174,20 @@ public final class QemuMachines implements Machines {
             return true;
         }
 
-        /** What the machine, or the program behind it, said last. */
-        String explanation() {
-            try {
-                String console = ended
-                        ? Files.readString(folder.resolve("log"), StandardCharsets.ISO_8859_1)
-                        : Qmp.console(folder.resolve("qmp"));
-                String end = console.strip();
-                return end.isEmpty()
-                        ? "; its console is empty"
-                        : "; its console ends with:\n" + end.substring(Math.max(0, end.length() - CONSOLE_SHOWN));
-            } catch (IOException silent) {
-                return "";
-            }
-        }
-
         void end() throws IOException {
             onEnd = () -> {};
             card.close(tunnels);
             guard.end();
         }
+    }
+
+    private @Nullable ScratchDisk disk(Hash session, Path folder, Order order) throws IOException {
+        CloudDisk.requireUsable(images, order.image(), order.size());
+        long bytes = order.size().scratchBytes();
+        if (order.image().isCloud()) {
+            return ScratchDisk.overlay(nameOf(session), folder, bytes);
+        }
+        return bytes == 0 ? null : ScratchDisk.make(nameOf(session), folder, bytes);
     }
 
     /** By which the processes of a machine are found, also by a later life of the node. */
@@ -189,23 +200,28 @@ public final class QemuMachines implements Machines {
         Order order = orders.apply(session).orElseThrow(() -> new IOException("nobody has reserved it"));
         Accelerator accelerator = accelerators.best();
         boolean proved = accelerators.isProved();
+        long began = System.nanoTime();
         Machine machine = start(session, folder, order, accelerator);
-        if (!proved && !bootsQuickly(machine)) {
-            accelerators.learn(accelerator, false);
+        boolean emulated = !proved
+                && !boots(machine, order.image().isCloud() ? CLOUD_TRIAL_NANOS : TRIAL_NANOS)
+                && !machine.unwanted;
+        if (emulated) {
             remove(session, folder);
-            for (String file : List.of("nic", "qmp", "log", "scratch")) {
+            for (String file : List.of("nic", "qmp", "scratch")) {
                 Files.deleteIfExists(folder.resolve(file));
             }
-            machine = start(session, folder, order, accelerators.best());
-        } else {
-            accelerators.learn(accelerator, true);
+            began = System.nanoTime();
+            machine = start(session, folder, order, Accelerator.TCG);
         }
         if (!machine.comesUp(BOOT_NANOS)) {
-            String missing =
-                    machine.card.isAlive() ? "; it is up, but its consumer does not ask for it" : machine.explanation();
+            String missing = machine.card.isAlive()
+                    ? "; it is up, but its consumer does not ask for it"
+                    : machine.console.explanation();
             throw new IOException("it was not up after " + BOOT_NANOS / 1_000_000_000 + " s" + missing);
         }
         Files.deleteIfExists(ScratchDisk.keyOf(nameOf(session))); // the machine has read it
+        accelerators.learn(accelerator, !emulated); // not before: an image that boots nowhere says nothing about it
+        bootMillis = (System.nanoTime() - began) / 1_000_000;
         return machine;
     }
 
@@ -215,9 +231,9 @@ public final class QemuMachines implements Machines {
         return machine;
     }
 
-    private static boolean bootsQuickly(Machine machine) {
-        long until = System.nanoTime() + TRIAL_NANOS;
-        while (!machine.card.isAlive() && !machine.ended && System.nanoTime() - until < 0) {
+    private static boolean boots(Machine machine, long patienceNanos) {
+        long until = System.nanoTime() + patienceNanos;
+        while (!machine.card.isAlive() && !machine.ended && !machine.unwanted && System.nanoTime() - until < 0) {
             try {
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             } catch (InterruptedException e) {
@@ -242,8 +258,22 @@ public final class QemuMachines implements Machines {
     public void giveUp(Hash session) {
         Machine machine = machines.get(session);
         if (machine != null) {
-            machine.ended = true;
+            machine.unwanted = true;
         }
+    }
+
+    /**
+     * How fast machines are here.
+     *
+     * @param accelerator kvm, hvf, or none; empty before a machine has shown which
+     * @param bootMillis that the last one took to come up, or 0
+     */
+    public record Speed(String accelerator, long bootMillis) {}
+
+    public Speed speed() {
+        Accelerator best = accelerators.best();
+        String name = best == Accelerator.TCG ? "none" : best.name().toLowerCase(Locale.ROOT);
+        return new Speed(accelerators.isProved() ? name : "", bootMillis);
     }
 
     /** The last 64 KiB that a machine wrote to its console. */
@@ -252,6 +282,6 @@ public final class QemuMachines implements Machines {
         if (machine == null) {
             throw new IOException("there is no such machine");
         }
-        return Qmp.console(machine.folder.resolve("qmp"));
+        return machine.console.text();
     }
 }

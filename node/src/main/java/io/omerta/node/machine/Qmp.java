@@ -3,6 +3,7 @@ package io.omerta.node.machine;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.ops.ShortPath;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -18,12 +19,6 @@ final class Qmp {
 
     private Qmp() {}
 
-    /** The last 64 KiB that the machine wrote to its console. */
-    static String console(Path socket) throws IOException {
-        ObjectNode arguments = JSON.createObjectNode().put("device", "c").put("size", 65_536);
-        return ask(socket, "ringbuf-read", arguments).asText();
-    }
-
     /** Lets the machine stand still, or run again; the same again changes nothing. */
     static void pause(Path socket, boolean paused) throws IOException {
         JsonNode unused = ask(socket, paused ? "stop" : "cont", JSON.createObjectNode());
@@ -31,7 +26,8 @@ final class Qmp {
 
     /** Gives what the program returns to one command. */
     private static JsonNode ask(Path socket, String command, ObjectNode arguments) throws IOException {
-        try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+        try (ShortPath path = new ShortPath(socket);
+                SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(path.get()))) {
             BufferedReader lines = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
             lines.readLine(); // its greeting
             execute(channel, lines, "qmp_capabilities", JSON.createObjectNode());

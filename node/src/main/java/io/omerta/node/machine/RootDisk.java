@@ -1,14 +1,17 @@
 package io.omerta.node.machine;
 
-import java.io.File;
+import io.omerta.node.file.FileTrouble;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Packs the files of a Linux system, as they lie in a folder, into a disk that a machine starts from. */
+/** Packs the files of a Linux system, as they lie in a folder or in a container's image, into a disk that a machine starts from. */
 public final class RootDisk {
     private static final int ROOT = 0;
 
@@ -26,10 +29,7 @@ public final class RootDisk {
         if (!Files.exists(folder.resolve("bin/sh")) && !Files.isSymbolicLink(folder.resolve("bin/sh"))) {
             throw new IOException(folder + " is no root of a Linux system: it has no bin/sh");
         }
-        if (QemuCheck.output(List.of("mksquashfs", "-version")).isEmpty()) {
-            throw new IOException("packing a folder needs mksquashfs: on Debian and Ubuntu \"apt-get install"
-                    + " squashfs-tools\" brings it");
-        }
+
         List<String> command = new ArrayList<>(List.of(
                 "mksquashfs", folder.toString(), to.toString(), "-noappend", "-no-progress", "-mkfs-time", "0"));
         if (!Files.getAttribute(folder, "unix:uid").equals(ROOT)) {
@@ -37,16 +37,50 @@ public final class RootDisk {
         }
         command.addAll(List.of("-wildcards", "-e"));
         command.addAll(EMPTIED);
+        run(folder, command, null);
+    }
+
+    /** The same for the image of a container. */
+    public static void packContainer(Path file, Path to) throws IOException {
+        ContainerArchive archive;
+        try {
+            archive = new ContainerArchive(file);
+        } catch (EOFException e) {
+            throw new IOException(file + ": it is cut short", e);
+        } catch (IOException e) {
+            throw new IOException(file + ": " + FileTrouble.reason(e), e);
+        }
+        List<String> command =
+                new ArrayList<>(List.of("mksquashfs", "-", to.toString(), "-tar", "-noappend", "-no-progress"));
+        command.addAll(
+                List.of("-mkfs-time", "0", "-root-time", "0", "-root-mode", "755", "-root-uid", "0", "-root-gid", "0"));
+        run(file, command, archive);
+    }
+
+    private static void run(Path source, List<String> command, @Nullable ContainerArchive input) throws IOException {
+        if (QemuCheck.output(List.of("mksquashfs", "-version")).isEmpty()) {
+            throw new IOException("packing a system needs mksquashfs: on Debian and Ubuntu \"apt-get install"
+                    + " squashfs-tools\" brings it");
+        }
         Path log = Files.createTempFile("omerta-root-", ".log");
         try {
             Process process = new ProcessBuilder(command)
-                    .redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
+            try (OutputStream out = process.getOutputStream()) {
+                if (input != null) {
+                    input.flatten(out);
+                }
+            } catch (IOException e) {
+                if (!FileTrouble.reason(e).matches("Broken pipe|Stream closed")) { // otherwise the program says why
+                    process.destroyForcibly().waitFor();
+                    throw e;
+                }
+            }
             if (process.waitFor() != 0) {
                 String said = Files.readString(log, StandardCharsets.ISO_8859_1).strip();
-                throw new IOException(folder + " cannot be packed: " + said.substring(said.lastIndexOf('\n') + 1));
+                throw new IOException(source + " cannot be packed: " + said.substring(said.lastIndexOf('\n') + 1));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

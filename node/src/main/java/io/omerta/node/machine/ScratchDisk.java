@@ -34,6 +34,23 @@ record ScratchDisk(Path file, Path key) {
      * @param name of the machine, by which the key is found when it is to be removed
      */
     static ScratchDisk make(String name, Path folder, long bytes) throws IOException {
+        return make(name, folder, bytes, "luks", "key-secret=k,iter-time=10");
+    }
+
+    /** Makes a disk for what a machine changes of a cloud image. Only the confined program opens that image. */
+    static ScratchDisk overlay(String name, Path folder, long bytes) throws IOException {
+        return make(name, folder, bytes, "qcow2", "encrypt.format=luks,encrypt.key-secret=k,encrypt.iter-time=10");
+    }
+
+    /** @throws IOException if no disks can be made here, with the remedy */
+    static void requireProgram() throws IOException {
+        if (QemuCheck.output(List.of("qemu-img", "--version")).isEmpty()) {
+            throw new IOException(REMEDY);
+        }
+    }
+
+    private static ScratchDisk make(String name, Path folder, long bytes, String format, String options)
+            throws IOException {
         if (!Files.isWritable(MEMORY)) {
             throw new IOException("a scratch disk needs " + MEMORY + ", for its key");
         }
@@ -51,11 +68,11 @@ record ScratchDisk(Path file, Path key) {
                         "create",
                         "-q",
                         "-f",
-                        "luks",
+                        format,
                         "--object",
                         "secret,id=k,file=" + key,
                         "-o",
-                        "key-secret=k,iter-time=10",
+                        options,
                         file.toString(),
                         Long.toString(bytes)));
         return new ScratchDisk(file, key);

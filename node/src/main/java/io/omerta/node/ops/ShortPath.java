@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** Another name for a file, for as long as it is open: a Unix socket can only be named by some hundred bytes. */
-final class ShortPath implements Closeable {
+public final class ShortPath implements Closeable {
     /** Linux has room for 108, macOS for 104, each with a zero at the end. */
     private static final int BYTES_MAX = 100;
 
     private final Path path;
     private final @Nullable Path link;
 
-    ShortPath(Path file) throws IOException {
+    public ShortPath(Path file) throws IOException {
         Path absolute = file.toAbsolutePath();
         Path folder = absolute.getParent();
         if (folder == null || absolute.toString().getBytes(StandardCharsets.UTF_8).length <= BYTES_MAX) {
@@ -28,7 +28,7 @@ final class ShortPath implements Closeable {
         }
     }
 
-    Path get() {
+    public Path get() {
         return path;
     }
 

@@ -2,6 +2,7 @@ package io.omerta.node.rent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.ops.ShortPath;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -23,7 +24,9 @@ public final class DeskClient implements Closeable {
 
     /** @throws IOException if no node answers there */
     public static DeskClient open(Path socket) throws IOException {
-        return new DeskClient(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
+        try (ShortPath path = new ShortPath(socket)) {
+            return new DeskClient(SocketChannel.open(UnixDomainSocketAddress.of(path.get())));
+        }
     }
 
     /** A command, to which its arguments are to be added. */

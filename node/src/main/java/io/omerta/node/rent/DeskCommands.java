@@ -86,6 +86,8 @@ final class DeskCommands implements MachineDesk.Handler {
                 .put("hours", offer.hours())
                 .put("credits_per_hour", Credits.text(offer.microsPerHour()))
                 .put("confined", offer.confined())
+                .put("accelerator", offer.speed().accelerator())
+                .put("boot_seconds", (offer.speed().bootMillis() + 999) / 1_000)
                 .put("round_trip_ms", Math.round(offer.roundTripMillis() * 10) / 10.0));
         return answer;
     }

@@ -1,10 +1,12 @@
 package io.omerta.node.rent;
 
 import io.omerta.node.swarm.Fleet;
+import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.wire.PeerId;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -106,7 +108,12 @@ final class JobFleet implements Fleet {
         @Override
         public int run(String line, Reader reader) throws IOException {
             try {
-                return shell().run(line, InputStream.nullInputStream(), OutputStream.nullOutputStream(), reader::read);
+                // As input: the SSH server of the small image takes commands of 9,000 bytes at most.
+                return shell().run(
+                                "sh",
+                                new ByteArrayInputStream((line + "\n").getBytes(StandardCharsets.UTF_8)),
+                                OutputStream.nullOutputStream(),
+                                reader::read);
             } catch (RentException over) {
                 throw new IOException(over.getMessage(), over);
             }

@@ -1,10 +1,13 @@
 package io.omerta.node.rent;
 
 import io.omerta.node.compute.Rentals;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.Order;
 import io.omerta.node.machine.QemuCheck;
+import io.omerta.node.machine.QemuMachines;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
@@ -18,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +46,7 @@ public final class Landlord implements AutoCloseable {
     private static final class Promise {
         final Order order;
         final long microsPerHour;
-        final long until;
+        volatile long until;
         final long began = System.nanoTime();
         volatile long fetchedBytes;
         volatile String trouble = "";
@@ -68,10 +70,11 @@ public final class Landlord implements AutoCloseable {
     }
 
     private final Supplier<OfferTerms> terms;
-    private final LongSupplier disk;
+    private final Capacity capacity;
+    private final ImageStore images;
     private final QemuCheck check;
     private final PartFetch fetch;
-    private final long memoryBytes;
+
     private final Map<Hash, Promise> promises = new LinkedHashMap<>();
     private final ExecutorService fetching = Executors.newFixedThreadPool(2, task -> {
         Thread thread = new Thread(task, "images");
@@ -80,30 +83,37 @@ public final class Landlord implements AutoCloseable {
     });
     private @Nullable Rentals rentals;
     private Consoles consoles = session -> "";
+    private Supplier<QemuMachines.Speed> speed = () -> new QemuMachines.Speed("", 0);
 
     /**
      * Begins without machines to rent out.
      *
      * @param terms as they are now
-     * @param disk bytes that are free for scratch disks
      */
-    public Landlord(Supplier<OfferTerms> terms, QemuCheck check, ImageStore images, Asking asking, LongSupplier disk) {
-        this.disk = disk;
+    Landlord(Supplier<OfferTerms> terms, QemuCheck check, ImageStore images, Asking asking, Capacity capacity) {
+        this.capacity = capacity;
+        this.images = images;
         this.terms = terms;
         this.check = check;
         this.fetch = new PartFetch(images, asking);
-        this.memoryBytes = PhysicalMemory.bytes() / 4 * 3;
     }
 
     /** Gives it what it rents out; it promises nothing before. */
-    public synchronized void open(Rentals theirRentals, Consoles theirConsoles) {
+    public synchronized void open(
+            Rentals theirRentals, Consoles theirConsoles, Supplier<QemuMachines.Speed> theirSpeed) {
+        speed = theirSpeed;
         rentals = theirRentals;
         consoles = theirConsoles;
     }
 
-    /** What was promised for a session. */
+    /** What was promised for a session whose machine is made now: from here on that takes the place, for however short a time. */
     public synchronized Optional<Order> order(Hash session) {
-        return Optional.ofNullable(promises.get(session)).map(promise -> promise.order);
+        Promise promise = promises.get(session);
+        if (promise == null || !promise.trouble.isEmpty()) {
+            return Optional.empty();
+        }
+        promise.used = true;
+        return Optional.of(promise.order);
     }
 
     /** Answers a question of a peer; null if it is none of a consumer. */
@@ -112,6 +122,7 @@ public final class Landlord implements AutoCloseable {
         return switch (question.about()) {
             case "offers" -> offer(from);
             case "reserve" -> reserve(from, question);
+            case "cancel" -> cancel(from, question);
             case "state" -> state(from, question);
             case "console" -> Note.about("console").with("text", console(from, question));
             default -> null;
@@ -123,9 +134,13 @@ public final class Landlord implements AutoCloseable {
         if (!offered.serves(from)) {
             return Note.refusal("it does not serve you");
         }
+        QemuMachines.Speed known = speed.get();
         return Note.about("offer")
+                .with("accelerator", known.accelerator())
+                .with("boot_millis", known.bootMillis())
+                .with("cloud", Value.Bool.TRUE)
                 .with("free", Math.max(0, offered.count() - taken()))
-                .with("cpus", offered.size().cpus())
+                .with("cpus", capacity.limit(offered.size()).cpus())
                 .with("memory", offered.size().memoryBytes())
                 .with("scratch", offered.size().scratchBytes())
                 .with("hours", offered.hours())
@@ -198,8 +213,8 @@ public final class Landlord implements AutoCloseable {
         if (promises.containsKey(session)) {
             return "there is a machine for this session already";
         }
-        if (!order.size().fits(offered.size())) {
-            return "its machines have at most " + offered.size().cpus() + " processors and "
+        if (!order.size().fits(capacity.limit(offered.size()))) {
+            return "its machines have at most " + capacity.limit(offered.size()).cpus() + " processors and "
                     + (offered.size().memoryBytes() >> 20) + " MiB"
                     + (order.size().scratchBytes() == 0
                             ? ""
@@ -223,29 +238,37 @@ public final class Landlord implements AutoCloseable {
             return "all of its machines are taken";
         }
         List<Hash> present = present();
-        long spent = promises.entrySet().stream()
+        List<Order> promised = promises.entrySet().stream()
                 .filter(entry -> entry.getValue().isOpen() || present.contains(entry.getKey()))
-                .mapToLong(entry -> entry.getValue().order.size().spentBytes())
-                .sum();
-        if (spent + order.size().spentBytes() > memoryBytes) {
-            return "it has " + (Math.max(0, memoryBytes - spent) >> 20)
-                    + " MiB of memory left for machines, and this one needs "
-                    + (order.size().spentBytes() >> 20);
-        }
-        long free = disk.getAsLong();
-        return order.size().scratchBytes() > free
-                ? "it has " + (free >> 20) + " MiB of disk left, and this machine needs "
-                        + (order.size().scratchBytes() >> 20)
-                : "";
+                .map(entry -> entry.getValue().order)
+                .toList();
+        return capacity.refusal(order, promised, images);
     }
 
     private void fetch(Promise promise) {
         try {
-            fetch.all(promise.order.consumer(), promise.order.image(), bytes -> promise.fetchedBytes = bytes);
+            fetch.all(promise.order.consumer(), promise.order.image(), bytes -> {
+                if (!promise.trouble.isEmpty()) {
+                    throw new IOException(promise.trouble);
+                }
+                promise.fetchedBytes = bytes;
+                promise.until = System.nanoTime() + PROMISE_NANOS; // a large image takes its time
+            });
+            CloudDisk.requireUsable(images, promise.order.image(), promise.order.size());
             promise.ready = true;
         } catch (IOException e) {
-            promise.trouble = String.valueOf(e.getMessage());
+            promise.trouble = FileTrouble.reason(e);
         }
+    }
+
+    /** Frees the place of a machine that its consumer will not lock for. */
+    private synchronized Note cancel(PeerId from, Note question) {
+        forgetOld();
+        Promise promise = promises.get(question.hash("session"));
+        if (promise != null && promise.order.consumer().equals(from) && promise.isOpen()) {
+            promise.trouble = "its consumer has given the reservation back";
+        }
+        return Note.about("cancelled");
     }
 
     private synchronized Note state(PeerId from, Note question) {

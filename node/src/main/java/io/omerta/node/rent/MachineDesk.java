@@ -3,6 +3,7 @@ package io.omerta.node.rent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.ops.ShortPath;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -87,7 +88,9 @@ public final class MachineDesk implements Closeable {
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         Files.deleteIfExists(file);
         ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-        server.bind(UnixDomainSocketAddress.of(file));
+        try (ShortPath path = new ShortPath(file)) {
+            server.bind(UnixDomainSocketAddress.of(path.get()));
+        }
         MachineDesk desk = new MachineDesk(file, server, handler);
         desk.threads.execute(desk::accept);
         return desk;

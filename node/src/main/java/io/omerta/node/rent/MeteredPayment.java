@@ -7,6 +7,7 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -15,6 +16,7 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -166,6 +168,17 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         return refused.contains(session)
                 ? new Standing(Stage.OVER, "the node has too much to do to take a command; try again in a moment", 0)
                 : new Standing(Stage.LOCKING, "", 0);
+    }
+
+    @Override
+    public Optional<Made> made(Hash session) {
+        Configuration metering = machine(SESSION, session);
+        return metering != null
+                        && metering.state().name().equals(METERED)
+                        && metering.variable("machine") instanceof PeerId key
+                        && metering.variable("tunnel_key") instanceof ByteString madeOf
+                ? Optional.of(new Made(key, madeOf))
+                : Optional.empty();
     }
 
     /** What the provider has claimed; without a closing, what was signed is the most that it can. */

@@ -1,5 +1,6 @@
 package io.omerta.node.rent;
 
+import io.omerta.node.machine.QemuMachines;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 
@@ -8,6 +9,7 @@ import java.util.List;
  *
  * @param free machines that are not taken
  * @param networks whether its machines can have a place in a private network
+ * @param cloudImages whether its program knows them
  * @param confined whether the machine's program is kept from everything else on the provider's computer
  */
 public record Offer(
@@ -19,7 +21,9 @@ public record Offer(
         long hours,
         long microsPerHour,
         boolean networks,
+        boolean cloudImages,
         boolean confined,
+        QemuMachines.Speed speed,
         double roundTripMillis) {
     static Offer of(PeerId provider, Note answer, double roundTripMillis) {
         return new Offer(
@@ -31,7 +35,11 @@ public record Offer(
                 answer.number("hours"),
                 answer.number("micros_per_hour"),
                 answer.truth("networks"),
+                answer.truth("cloud"),
                 answer.truth("confined"),
+                new QemuMachines.Speed(
+                        answer.text("accelerator").matches("[a-z]{1,8}") ? answer.text("accelerator") : "",
+                        answer.number("boot_millis")),
                 roundTripMillis);
     }
 
@@ -59,8 +67,12 @@ public record Offer(
         if (memoryBytes < wish.size().memoryBytes()) {
             return "has " + (memoryBytes >> 20) + " MiB of memory";
         }
+        if (wish.start().cloud() && !cloudImages) {
+            return "knows no cloud images";
+        }
         if (scratchBytes < wish.size().scratchBytes()) {
-            return scratchBytes == 0 ? "has no scratch disk" : "has " + (scratchBytes >> 20) + " MiB of scratch disk";
+            return (scratchBytes == 0 ? "has no disk" : "has " + (scratchBytes >> 20) + " MiB of disk") + " where "
+                    + (wish.size().scratchBytes() >> 20) + " MiB are needed";
         }
         if (hours * 3_600 < wish.seconds()) {
             return "lasts " + hours + " h at most";
@@ -71,7 +83,8 @@ public record Offer(
     /** Why nobody can serve a wish now, in one line. */
     static RentException noneSuits(List<Offer> offers, Wish wish) {
         if (offers.isEmpty()) {
-            return new RentException("nobody who can be reached offers machines");
+            return new RentException(
+                    "nobody who can be reached offers machines; \"omerta node peers\" shows who can be");
         }
         List<String> lacking = offers.stream()
                 .map(offer -> offer.lacks(wish))
@@ -79,8 +92,8 @@ public record Offer(
                 .distinct()
                 .toList();
         return new RentException(
-                lacking.isEmpty()
-                        ? "all machines that suit are taken"
+                offers.stream().anyMatch(offer -> offer.wouldSuit(wish))
+                        ? "all machines that suit are taken; try again later"
                         : "none of " + offers.size() + " offers suits: one " + String.join(", one ", lacking)
                                 + "; \"omerta machine offers\" shows all");
     }

@@ -4,6 +4,7 @@ import io.omerta.node.compute.Machines;
 import io.omerta.node.compute.ProcessMachines;
 import io.omerta.node.compute.Rentals;
 import io.omerta.node.egress.Names;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.QemuCheck;
@@ -11,6 +12,7 @@ import io.omerta.node.machine.QemuMachines;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.swarm.Jobs;
+import io.omerta.node.tunnel.Traffic;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.transaction.ComputePort;
@@ -77,11 +79,12 @@ public final class Office implements ComputePort, AutoCloseable {
     private Office(Setup setup, SessionBook book) throws IOException {
         this.setup = setup;
         this.images = new ImageStore(setup.folder().resolve("images"));
+        images.forgetHalfReceived();
         this.tunnels = new Tunnels(this::carry);
         QemuMachines qemu = null;
         if (setup.kind() == Kind.QEMU) {
             QemuCheck check = QemuCheck.find();
-            Landlord mine = new Landlord(setup.offered(), check, images, this::ask, this::freeDisk);
+            Landlord mine = new Landlord(setup.offered(), check, images, this::ask, Capacity.ofThisComputer(images));
             qemu = new QemuMachines(check, tunnels, images, mine::order);
             this.landlord = mine;
         } else {
@@ -92,12 +95,8 @@ public final class Office implements ComputePort, AutoCloseable {
             book.listen(rentals);
         }
         if (landlord != null && rentals != null && qemu != null) {
-            landlord.open(rentals, qemu::console);
+            landlord.open(rentals, qemu::console, qemu::speed);
         }
-    }
-
-    private long freeDisk() {
-        return setup.folder().toFile().getUsableSpace();
     }
 
     private Rentals rentals(Machines machines) throws IOException {
@@ -186,6 +185,15 @@ public final class Office implements ComputePort, AutoCloseable {
         jobs = ofOwner;
         desk = MachineDesk.open(socket, new DeskCommands(mine, landlord, tunnels, ofOwner, this::troubles));
         var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+        unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
+    }
+
+    private void forgetImages() {
+        try {
+            images.forgetUnused();
+        } catch (IOException e) {
+            setup.log().accept("unused images cannot be dropped: " + FileTrouble.describe(e));
+        }
     }
 
     private void look() {
@@ -226,6 +234,10 @@ public final class Office implements ComputePort, AutoCloseable {
         } catch (IOException | RuntimeException e) {
             return Note.refusal(String.valueOf(e.getMessage())).encode();
         }
+    }
+
+    public Traffic traffic() {
+        return tunnels.traffic();
     }
 
     /** Machines that run here. */

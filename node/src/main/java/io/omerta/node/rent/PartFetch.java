@@ -10,7 +10,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Brings the parts of an image that a provider lacks from its consumer, piece by piece. */
@@ -29,8 +28,13 @@ final class PartFetch {
         this.asking = asking;
     }
 
-    /** @param progress is told how many bytes of the image are there */
-    void all(PeerId from, Image image, LongConsumer progress) throws IOException {
+    /** Is told how many bytes of the image are there. */
+    interface Progress {
+        /** @throws IOException if the rest is not wanted */
+        void accept(long bytes) throws IOException;
+    }
+
+    void all(PeerId from, Image image, Progress progress) throws IOException {
         long there = 0;
         for (Image.Part part : image.parts()) {
             if (!images.has(part)) {

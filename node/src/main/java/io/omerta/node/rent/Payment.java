@@ -3,6 +3,7 @@ package io.omerta.node.rent;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.Optional;
 
 /**
  * Port: how a consumer pays for a session. Everything else about renting is the same whatever stands behind it.
@@ -45,6 +46,23 @@ public interface Payment {
 
     /** How a session stands now. */
     Standing standing(Hash session);
+
+    /**
+     * What a provider has signed of a machine.
+     *
+     * @param key with which it answers
+     * @param madeOf see {@link io.omerta.node.machine.Image#digest}; zeros from earlier programs
+     */
+    record Made(PeerId key, ByteString madeOf) {
+        boolean contradicts(ByteString ordered) {
+            return !madeOf.equals(ordered) && !madeOf.equals(ByteString.of(new byte[Hash.BYTES]));
+        }
+    }
+
+    /** Nothing before the machine runs, nor where witnesses ask the machine themselves. */
+    default Optional<Made> made(Hash session) {
+        return Optional.empty();
+    }
 
     /** Ends a session. */
     void end(Hash session);

@@ -2,6 +2,7 @@ package io.omerta.node.rent;
 
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.wire.Hash;
+import java.util.Optional;
 
 /**
  * Pays for what begins as sessions begin in the node's network, and lets sessions of the first version end that an earlier program
@@ -33,6 +34,11 @@ final class Payments implements Payment {
     @Override
     public Standing standing(Hash session) {
         return of(session).standing(session);
+    }
+
+    @Override
+    public Optional<Made> made(Hash session) {
+        return of(session).made(session);
     }
 
     @Override

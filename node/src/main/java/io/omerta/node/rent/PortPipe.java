@@ -1,5 +1,6 @@
 package io.omerta.node.rent;
 
+import io.omerta.node.ops.ShortPath;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -24,9 +25,19 @@ public final class PortPipe {
 
     /** @param arguments the node's socket, the machine's id, the port */
     public static void main(String[] arguments) throws IOException {
-        String id = arguments[1].replaceAll("[^0-9a-f]", "");
-        int port = Integer.parseInt(arguments[2]);
-        try (SocketChannel node = SocketChannel.open(UnixDomainSocketAddress.of(Path.of(arguments[0])));
+        System.exit(run(Path.of(arguments[0]), arguments[1], Integer.parseInt(arguments[2])));
+    }
+
+    private static SocketChannel open(Path socket) throws IOException {
+        try (ShortPath path = new ShortPath(socket)) {
+            return SocketChannel.open(UnixDomainSocketAddress.of(path.get()));
+        }
+    }
+
+    /** Goes on until the machine has ended the connection; gives the exit code. */
+    public static int run(Path socket, String machine, int port) throws IOException {
+        String id = machine.replaceAll("[^0-9a-f]", "");
+        try (SocketChannel node = open(socket);
                 FileInputStream in = new FileInputStream(FileDescriptor.in);
                 FileOutputStream out = new FileOutputStream(FileDescriptor.out)) {
             String command = "{\"command\":\"connect\",\"id\":\"" + id + "\",\"machine_port\":" + port + "}\n";
@@ -34,14 +45,14 @@ public final class PortPipe {
             String answer = line(node);
             if (!answer.startsWith("{\"done\"")) {
                 System.err.println("the node says: " + answer.replaceAll("^\\{\"error\":\"|\"}$", ""));
-                System.exit(1);
+                return 1;
             }
             Thread upwards = new Thread(() -> pump(in.getChannel(), node, node), "upwards");
             upwards.setDaemon(true);
             upwards.start();
             pump(node, out.getChannel(), null);
         }
-        System.exit(0); // the other direction may still wait for input
+        return 0; // the other direction may still wait for input
     }
 
     private static String line(SocketChannel node) throws IOException {

@@ -3,6 +3,7 @@ package io.omerta.node.rent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.List;
  * @param network name of the private network that it has a place in; empty if it is alone
  * @param number its place there
  * @param sinceMillis when it was asked for, since 1970
+ * @param userData see {@link io.omerta.node.egress.StartData}
  */
 public record Rented(
         Hash session,
@@ -32,7 +35,8 @@ public record Rented(
         List<String> allow,
         String network,
         int number,
-        long sinceMillis) {
+        long sinceMillis,
+        String userData) {
     private static final JsonMapper JSON = new JsonMapper();
 
     public Rented {
@@ -61,11 +65,18 @@ public record Rented(
                 .put("seconds", seconds)
                 .put("network", network)
                 .put("number", number)
+                .put("user_data", userData)
                 .put("since_millis", sinceMillis);
         allow.forEach(json.putArray("allow")::add);
         Path draft = Files.createTempFile(folder, "rented", ".draft");
-        JSON.writeValue(draft.toFile(), json);
-        Files.move(draft, file(folder, session), StandardCopyOption.ATOMIC_MOVE);
+        try {
+            Files.write(draft, JSON.writeValueAsBytes(json), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.move(draft, file(folder, session), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            Files.deleteIfExists(draft);
+            throw new IOException(
+                    "nothing is rented, since " + folder + " cannot be written: " + FileTrouble.reason(e), e);
+        }
     }
 
     static Rented read(Path file) throws IOException {
@@ -86,7 +97,8 @@ public record Rented(
                     allow,
                     json.path("network").asText(),
                     json.path("number").asInt(),
-                    json.path("since_millis").asLong());
+                    json.path("since_millis").asLong(),
+                    json.path("user_data").asText());
         } catch (IllegalArgumentException e) {
             throw new IOException(file + ": this is not what a rented machine looks like: " + e.getMessage(), e);
         }

@@ -61,7 +61,8 @@ public final class RentedMachines implements AutoCloseable {
                 .put("scratch_bytes", wish.size().scratchBytes())
                 .put("seconds", wish.seconds())
                 .put("micros_per_hour_max", wish.microsPerHourMax())
-                .put("network", wish.network());
+                .put("network", wish.network())
+                .put("user_data", wish.start().userData());
         ArrayNode from = command.putArray("from");
         wish.from().forEach(provider -> from.add(provider.toHex()));
         ArrayNode allow = command.putArray("allow");

@@ -70,20 +70,47 @@ public final class RentingSteps {
                     wish.allow(),
                     wish.network(),
                     number,
-                    System.currentTimeMillis());
+                    System.currentTimeMillis(),
+                    wish.start().userData());
+            boolean up = false;
             try {
-                reserve(offer, session, number);
-            } catch (RentException e) {
-                last = name(offer) + ": " + e.getMessage();
-                say.line(last);
-                if (!tenant.images().isSound(image)) {
-                    throw new RentException("the image \"" + wish.image() + "\" is damaged; make or add it again");
+                if (!last.isEmpty()) {
+                    say.line(last);
                 }
-                continue;
+                last = refusal(offer, session, number);
+                if (last.isEmpty()) {
+                    use(rented, salt);
+                    up = true;
+                    return rented;
+                }
+            } finally {
+                if (!up) {
+                    cancel(rented);
+                }
             }
-            return use(rented, salt);
         }
         throw new RentException("no machine is to be had; " + last);
+    }
+
+    /** Reserves a machine; gives why that came to nothing, or an empty text. */
+    private String refusal(Offer offer, Hash session, int number) throws IOException {
+        try {
+            reserve(offer, session, number);
+            return "";
+        } catch (RentException e) {
+            if (!tenant.images().isSound(image)) {
+                throw new RentException("the image \"" + wish.image() + "\" is damaged; make or add it again", e);
+            }
+            return name(offer) + ": " + e.getMessage();
+        }
+    }
+
+    private void cancel(Rented rented) {
+        try {
+            tenant.ask(rented.provider(), Note.about("cancel").with("session", rented.session()));
+        } catch (RentException silent) {
+            // The reservation runs out by itself.
+        }
     }
 
     private static String name(Offer offer) {
@@ -112,11 +139,18 @@ public final class RentingSteps {
         say.line("reserved with " + name(offer) + " at " + Credits.text(offer.microsPerHour()) + " credits an hour");
         long until = System.nanoTime() + FETCH_NANOS;
         long toldAt = System.nanoTime();
+        long fetched = 0;
         for (Note state = state(offer, session);
                 !state.text("state").equals("reserved");
                 state = state(offer, session)) {
-            if (state.text("state").equals("failed") || System.nanoTime() - until > 0) {
+            if (state.text("state").equals("failed")) {
                 throw new RentException("it did not get the image: " + state.text("trouble"));
+            }
+            if (state.number("fetched") - fetched >= PartFetch.PIECE_BYTES && fetched < image.bytes()) {
+                fetched = state.number("fetched");
+                until = System.nanoTime() + FETCH_NANOS;
+            } else if (System.nanoTime() - until > 0) {
+                throw new RentException("it has taken nothing of the image for a quarter of an hour");
             }
             if (System.nanoTime() - toldAt > TELL_NANOS) {
                 toldAt = System.nanoTime();
@@ -140,7 +174,7 @@ public final class RentingSteps {
         }
     }
 
-    private Rented use(Rented rented, ByteString salt) throws IOException {
+    private void use(Rented rented, ByteString salt) throws IOException {
         long amount = Credits.price(rented.microsPerHour(), Math.max(rented.seconds(), Landlord.SECONDS_MIN));
         Tenancy tenancy = tenant.begin(rented);
         boolean up = false;
@@ -157,16 +191,30 @@ public final class RentingSteps {
             await(rented, Payment.Stage.LOCKED);
             say.line("locked; the machine " + rented.id() + " boots");
             await(rented, Payment.Stage.RUNNING);
-            if (!tenancy.awaitSsh(SSH_NANOS)) {
-                await(rented, Payment.Stage.RUNNING); // says so if it has ended meanwhile
-                throw new RentException("the machine runs, but its SSH server does not answer" + console(rented));
+            if (ports.payment()
+                    .made(rented.session())
+                    .filter(made -> made.contradicts(image.digest(rented.size())))
+                    .isPresent()) {
+                throw new RentException("the provider has made another machine than was ordered; it is given back");
             }
+            awaitSsh(tenancy);
             up = true;
-            return rented;
         } finally {
             if (!up) {
                 tenant.release(rented); // what was locked comes back
             }
+        }
+    }
+
+    private void awaitSsh(Tenancy tenancy) throws IOException {
+        long until = System.nanoTime() + (image.isCloud() ? Tenancy.BOOT_NANOS : SSH_NANOS);
+        while (!tenancy.awaitSsh(TELL_NANOS)) {
+            await(tenancy.rented, Payment.Stage.RUNNING); // says so if it has ended meanwhile
+            if (System.nanoTime() - until > 0) {
+                throw new RentException(
+                        "the machine runs, but its SSH server does not answer" + console(tenancy.rented));
+            }
+            say.line("the machine runs; still waiting for its SSH server");
         }
     }
 
@@ -192,12 +240,11 @@ public final class RentingSteps {
                 askedAt = System.nanoTime();
                 String trouble = trouble(rented);
                 if (!trouble.isEmpty()) {
-                    throw new RentException("the machine did not come up: " + trouble
-                            + "\nwhat was locked is free again when the cabal has let go of it");
+                    throw new RentException("the machine did not come up: " + trouble + "\nwhat was locked comes back");
                 }
                 say.line(
                         wanted == Payment.Stage.LOCKED
-                                ? "still waiting for the lock"
+                                ? "still waiting for the lock, which this node's witnesses have to sign"
                                 : "still waiting for the machine");
             }
             pause();

@@ -45,7 +45,7 @@ final class SwarmCommands {
         ArrayNode from = machine.putArray("from"); // whole ids, which are understood while nobody can be reached
         wish.from().forEach(provider -> from.add(provider.toHex()));
         EgressRules.of(wish.allow());
-        tenant.image(wish.image());
+        tenant.image(wish);
         List<Offer> offers = tenant.offers();
         if (offers.stream().noneMatch(offer -> offer.wouldSuit(wish))) {
             throw Offer.noneSuits(offers, wish);

@@ -7,6 +7,7 @@ import io.omerta.node.egress.EgressRules;
 import io.omerta.node.egress.Forward;
 import io.omerta.node.egress.Names;
 import io.omerta.node.egress.PrivateNetwork;
+import io.omerta.node.egress.StartData;
 import io.omerta.node.stream.Reason;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.crypto.Ed25519Verifier;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The consumer's side of one machine while it has one: its network, and whether it is there. For use by several threads. */
 final class Tenancy {
@@ -32,9 +34,11 @@ final class Tenancy {
     /** Longer than two probes take: one may be lost. */
     private static final long FRESH_NANOS = 35_000_000_000L;
 
-    private static final long BOOT_NANOS = 240_000_000_000L;
+    /** From its first answer until its SSH server greets, at most: an emulated cloud image takes minutes. */
+    static final long BOOT_NANOS = 600_000_000_000L;
+
     private static final long PROBE_SECONDS = 15;
-    private static final long FIRST_PROBES_MILLIS = 500;
+    private static final long FIRST_PROBES_MILLIS = 200;
 
     final Rented rented;
     private final Tunnels tunnels;
@@ -49,15 +53,23 @@ final class Tenancy {
     /** Nobody wants it any more: it is to end as soon as it can. */
     volatile boolean unwanted;
 
+    /** The key that its provider has named for it; no other counts from then on. */
+    volatile @Nullable PeerId machineKey;
+
     /** When it was first seen to run; 0 before. */
     volatile long runningSince;
 
-    Tenancy(Rented rented, Tunnels tunnels, Names names, Executor lookups) {
+    Tenancy(Rented rented, SshKey key, Tunnels tunnels, Names names, Executor lookups) {
         this.rented = rented;
         this.tunnels = tunnels;
         EgressRules rules = EgressRules.of(rented.allow());
-        this.egress = onLoop(
-                () -> Egress.open(tunnels, rented.session(), rented.provider(), rules, names, lookups, this::alive));
+        String hostName = rented.network().isEmpty() ? "machine" : "worker-" + rented.number();
+        this.egress = onLoop(() -> {
+            Egress opened =
+                    Egress.open(tunnels, rented.session(), rented.provider(), rules, names, lookups, this::alive);
+            opened.serve(new StartData(rented.id(), hostName, key.publicKey(), rented.userData()));
+            return opened;
+        });
         this.first =
                 tunnels.loop().scheduleAtFixedRate(this::probeEagerly, 0, FIRST_PROBES_MILLIS, TimeUnit.MILLISECONDS);
         this.probes = tunnels.loop().scheduleAtFixedRate(egress::probe, PROBE_SECONDS, PROBE_SECONDS, TimeUnit.SECONDS);
@@ -86,17 +98,22 @@ final class Tenancy {
         }
     }
 
-    private void alive(byte[] nonce, byte[] key, byte[] signature) {
+    void alive(byte[] nonce, byte[] key, byte[] signature) {
         boolean genuine = new Ed25519Verifier(1)
                 .verify(
                         PeerId.of(key),
                         ComputeNatives.statement(rented.session(), ByteString.of(nonce), new Sha256Hasher()),
                         Signature.of(signature));
-        if (genuine) {
+        PeerId named = machineKey;
+        if (genuine && (named == null || named.equals(PeerId.of(key)))) {
             boolean first = aliveAt == Long.MIN_VALUE;
             aliveAt = System.nanoTime();
             if (first) {
-                egress.hear(SSH, BOOT_NANOS, ssh::complete);
+                egress.hear(SSH, BOOT_NANOS, heard -> {
+                    if (heard) {
+                        ssh.complete(true);
+                    }
+                });
             }
         }
     }
@@ -112,7 +129,9 @@ final class Tenancy {
 
     /** Waits until the SSH server has greeted. */
     boolean awaitSsh(long patienceNanos) {
-        return ssh.completeOnTimeout(false, patienceNanos, TimeUnit.NANOSECONDS).join();
+        return ssh.copy()
+                .completeOnTimeout(false, patienceNanos, TimeUnit.NANOSECONDS)
+                .join();
     }
 
     /** Opens a port of this computer that leads to one of the machine; gives its number. */

@@ -3,6 +3,7 @@ package io.omerta.node.rent;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.egress.Names;
 import io.omerta.node.egress.PrivateNetwork;
+import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.Order;
@@ -92,7 +93,7 @@ public final class Tenant implements AutoCloseable {
     }
 
     private Tenancy tenancy(Rented rented) {
-        Tenancy tenancy = new Tenancy(rented, ports.tunnels(), ports.names(), lookups);
+        Tenancy tenancy = new Tenancy(rented, key, ports.tunnels(), ports.names(), lookups);
         if (!rented.network().isEmpty()) {
             synchronized (networks) {
                 tenancy.join(networks.computeIfAbsent(rented.network(), unknown -> new PrivateNetwork()));
@@ -176,15 +177,16 @@ public final class Tenant implements AutoCloseable {
      */
     public Rented request(Wish wish, RentingSteps.Say say) throws IOException {
         EgressRules.of(wish.allow()); // what cannot be meant is said before anything is done
-        return new RentingSteps(this, ports, wish, image(wish.image()), say).take();
+        return new RentingSteps(this, ports, wish, image(wish), say).take();
     }
 
     /**
-     * The image of a name, which is whole.
+     * The image that is wished for, which is whole and fits the machine.
      *
      * @throws RentException if there is none
      */
-    Image image(String name) throws IOException {
+    Image image(Wish wish) throws IOException {
+        String name = wish.image();
         Image image = images.find(name)
                 .orElseThrow(() -> new RentException("there is no image \"" + name
                         + "\"; \"omerta machine image make\" makes one, and \"omerta machine image\" shows all"));
@@ -193,6 +195,7 @@ public final class Tenant implements AutoCloseable {
                 throw new RentException("the image \"" + name + "\" is damaged: a part is missing; make it again");
             }
         }
+        CloudDisk.requireUsable(images, image, wish.size());
         return image;
     }
 
@@ -316,6 +319,7 @@ public final class Tenant implements AutoCloseable {
             Payment.Stage stage = standing(tenancy.rented).stage();
             if (stage == Payment.Stage.RUNNING) {
                 if (tenancy.runningSince == 0) {
+                    ports.payment().made(tenancy.rented.session()).ifPresent(made -> tenancy.machineKey = made.key());
                     tenancy.runningSince = nowMillis;
                 }
                 if (tenancy.unwanted || nowMillis - tenancy.runningSince >= tenancy.rented.seconds() * 1_000) {

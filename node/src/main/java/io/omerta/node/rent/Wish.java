@@ -3,6 +3,7 @@ package io.omerta.node.rent;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.protocol.wire.PeerId;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -23,7 +24,25 @@ public record Wish(
         long microsPerHourMax,
         List<String> allow,
         String network,
-        boolean mayLeave) {
+        boolean mayLeave,
+        Start start) {
+    /** The most that a machine is told at its start. */
+    public static final int USER_DATA_BYTES_MAX = 64 << 10;
+
+    /**
+     * How a machine starts.
+     *
+     * @param cloud whether from a cloud image
+     * @param userData see {@link io.omerta.node.egress.StartData}
+     */
+    public record Start(boolean cloud, String userData) {
+        public Start {
+            if (userData.getBytes(StandardCharsets.UTF_8).length > USER_DATA_BYTES_MAX) {
+                throw new IllegalArgumentException("user data has at most 64 KiB");
+            }
+        }
+    }
+
     private static final String NETWORK = "[a-z0-9][a-z0-9-]{0,39}";
 
     public Wish {
@@ -44,17 +63,17 @@ public record Wish(
             long microsPerHourMax,
             List<String> allow,
             String network) {
-        this(from, image, size, seconds, microsPerHourMax, allow, network, false);
+        this(from, image, size, seconds, microsPerHourMax, allow, network, false, new Start(false, ""));
     }
 
     /** The same from one provider. */
     Wish from(PeerId provider) {
-        return new Wish(List.of(provider), image, size, seconds, microsPerHourMax, allow, network, mayLeave);
+        return new Wish(List.of(provider), image, size, seconds, microsPerHourMax, allow, network, mayLeave, start);
     }
 
     /** The same for a job, whose machines share a private network. */
     Wish in(JobOrder job) {
-        return new Wish(from, image, size, seconds, microsPerHourMax, allow, job.id(), job.away());
+        return new Wish(from, image, size, seconds, microsPerHourMax, allow, job.id(), job.away(), start);
     }
 
     /** A machine of the usual size for an hour, from whoever is the cheapest. */

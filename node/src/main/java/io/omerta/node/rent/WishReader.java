@@ -1,12 +1,16 @@
 package io.omerta.node.rent;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.machine.CloudDisk;
+import io.omerta.node.machine.Image;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Reads what a consumer wants of a machine; of a provider's id, the beginning is enough if it can be reached. */
 final class WishReader {
@@ -30,6 +34,8 @@ final class WishReader {
         if (seconds < 1) {
             throw new RentException("a machine is rented for at least a second");
         }
+        long diskBytes = request.path("scratch_bytes").asLong();
+        long cloudBytes = cloudBytes(request.path("image").asText());
         try {
             return new Wish(
                     from,
@@ -37,14 +43,25 @@ final class WishReader {
                     new MachineSize(
                             request.path("cpus").asInt(),
                             request.path("memory_bytes").asLong(),
-                            request.path("scratch_bytes").asLong()),
+                            diskBytes == 0 ? cloudBytes : diskBytes),
                     seconds,
                     request.path("micros_per_hour_max").asLong(Long.MAX_VALUE),
                     allow,
                     request.path("network").asText(),
-                    false);
+                    false,
+                    new Wish.Start(cloudBytes > 0, request.path("user_data").asText()));
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** The disk that an image needs if it is a cloud image; otherwise 0. */
+    private long cloudBytes(String name) {
+        try {
+            Optional<Image.Part> cloud = tenant.images().find(name).flatMap(image -> image.part(Image.Role.CLOUD));
+            return cloud.isPresent() ? CloudDisk.diskBytes(tenant.images().file(cloud.get())) : 0;
+        } catch (IOException damaged) {
+            return 0; // said when a machine is rented; a job that has its machines goes on
         }
     }
 

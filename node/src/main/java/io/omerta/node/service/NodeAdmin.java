@@ -69,8 +69,10 @@ final class NodeAdmin implements AdminSocket.Handler {
             case "rekey" -> rekey(request.path("key").asText());
             case "reload" -> reload();
             case "stop" -> {
+                ObjectNode answer = JSON.createObjectNode().put("stopped", true);
+                int machines = node.machines();
                 node.stop();
-                yield JSON.createObjectNode().put("stopped", true);
+                yield machines == 0 ? answer : answer.put("machines_ended", machines);
             }
             default -> throw new NodeRefusedException("this node knows no command \"" + command + "\"");
         };

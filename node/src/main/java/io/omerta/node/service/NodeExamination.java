@@ -67,6 +67,9 @@ public final class NodeExamination {
             }
         });
         isGood("disk", () -> requireRoom(folder));
+        if (hasConfig) {
+            isGood("machines", () -> RentingSettings.requirePrograms(NodeConfig.read(folder.config())));
+        }
         if (hasConfig && hasIdentity && hasJournal) {
             NodeConfig config = NodeConfig.read(folder.config());
             isGood("clock", () -> {

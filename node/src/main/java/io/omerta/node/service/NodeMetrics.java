@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.mesh.MeshStatus;
+import io.omerta.node.rent.Office;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /** What a node counts and measures of itself. */
@@ -38,14 +38,26 @@ final class NodeMetrics {
                 .register(registry);
     }
 
-    void watch(LongSupplier journalBytes, IntSupplier machines) {
+    void watch(LongSupplier journalBytes, Office office) {
         build();
+        CounterWithCallback.builder()
+                .name("omerta_tunnel_bytes")
+                .help("What went through the tunnels of machines, rented or rented out")
+                .labelNames("direction")
+                .callback(each -> office.traffic().bytes().forEach((direction, bytes) -> each.call(bytes, direction)))
+                .register(registry);
+        CounterWithCallback.builder()
+                .name("omerta_tunnel_dropped")
+                .help("Frames of machines and messages of their tunnels that were ignored")
+                .labelNames("reason")
+                .callback(each -> office.traffic().dropped().forEach((reason, count) -> each.call(count, reason)))
+                .register(registry);
         gauge(
                 "omerta_ready",
                 "1 if the node can take part in sessions",
                 () -> node.troubles().isEmpty() ? 1 : 0);
         gauge("omerta_inputs_waiting", "Messages and commands that wait for the machine", node.peer()::waitingInputs);
-        gauge("omerta_machines", "Machines that are rented out", machines::getAsInt);
+        gauge("omerta_machines", "Machines that are rented out", office::size);
         gauge(
                 "omerta_sessions_open",
                 "Sessions that have begun and not ended",

@@ -4,10 +4,12 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.egress.Names;
 import io.omerta.node.machine.MachineSize;
+import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.rent.OfferTerms;
 import io.omerta.node.rent.Office;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
 import java.util.HexFormat;
 
 /** What the configuration says about machines, as their parts of the node want it. */
@@ -16,6 +18,20 @@ final class RentingSettings {
 
     static Office.Kind kind(NodeConfig config) {
         return Office.Kind.valueOf(config.get(ConfigKey.MACHINES).name());
+    }
+
+    /** @throws NodeRefusedException if what is offered cannot be made here; trying again would not help */
+    static void requirePrograms(NodeConfig config) {
+        if (kind(config) == Office.Kind.QEMU) {
+            try {
+                QemuCheck check = QemuCheck.find();
+                if (config.get(ConfigKey.MACHINES_DISK) > 0) {
+                    check.requireDisks();
+                }
+            } catch (IOException e) {
+                throw new NodeRefusedException("machines.kind is qemu, but " + e.getMessage(), e);
+            }
+        }
     }
 
     static OfferTerms offered(NodeConfig config) {

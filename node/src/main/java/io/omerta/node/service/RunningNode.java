@@ -91,6 +91,7 @@ public final class RunningNode implements AutoCloseable {
         try {
             NodeFolder folder = start.folder();
             NodeExamination.requireRoom(folder);
+            RentingSettings.requirePrograms(config);
             FileJournal journal = opened(FileJournal.open(folder.journal(), folder.synced()));
             if (journal.isDoubtful()) {
                 folder.origin().doubt();
@@ -119,7 +120,7 @@ public final class RunningNode implements AutoCloseable {
             this.mesh = peer.connect(this::openMesh);
             mesh.use(folder.networkKeys().all());
             this.clocks = opened(new NeighbourClocks(mesh, neighbours, start.clock()));
-            new NodeMetrics(registry, this).watch(journal::bytes, office::size);
+            new NodeMetrics(registry, this).watch(journal::bytes, office);
             serveHttp();
             opened(AdminSocket.open(folder.socket(), new NodeAdmin(this)));
             var unused = acting.thenRun(this::serveMachines);
@@ -175,6 +176,11 @@ public final class RunningNode implements AutoCloseable {
         } catch (IOException e) {
             end(refusal(FileTrouble.describe(e), e, FileTrouble.isPassing(e)));
         }
+    }
+
+    /** Machines that run here, and would end with the node. */
+    int machines() {
+        return office.size();
     }
 
     private Office.Setup officeSetup() {

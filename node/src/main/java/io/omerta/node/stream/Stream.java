@@ -87,6 +87,11 @@ public final class Stream {
         return phase == Phase.OPEN;
     }
 
+    /** Whether this side has asked for it, and has no answer yet. */
+    public boolean isAsking() {
+        return phase == Phase.ASKING;
+    }
+
     /** Whether nobody can use it any more. */
     public boolean isOver() {
         return phase == Phase.OVER || phase == Phase.RESETTING;

@@ -70,20 +70,28 @@ final class TaskScript {
         StringBuilder script = new StringBuilder(definition());
         script.append("echo $$ >").append(folder).append("/queue\n");
         attempts.forEach(attempt -> script.append(call(attempt)));
-        return definition() + inBackground(script.toString());
+        String file = folder + "/queue-$$"; // thousands of tasks are too long for an argument
+        return definition() + "printf %s " + quoted(script.toString()) + " >" + file + "\n" + "QUEUE=" + file + " "
+                + inBackground(". \"$QUEUE\"");
     }
 
     /** Runs one attempt unless that is done or will be, waits for its end and writes what came of it. */
     String result(Attempt attempt) {
         String own = folder + "/" + attempt.name();
+        // Without a queue, kill must not be asked: that of BusyBox takes an empty word for its own group.
         return definition()
-                + "if [ ! -d OWN ] && ! kill -0 \"$(cat FOLDER/queue 2>/dev/null)\" 2>/dev/null; then\n"
+                + """
+                queued() { [ -s FOLDER/queue ] && kill -0 "$(cat FOLDER/queue)" 2>/dev/null; }
+                until [ -f OWN/code ]; do
+                if [ ! -d OWN ] && ! queued; then
+                """
                         .replace("OWN", own)
                         .replace("FOLDER", folder)
                 + inBackground(definition() + call(attempt))
                 + """
                 fi
-                until [ -f OWN/code ]; do sleep 0.2 2>/dev/null || sleep 1; done
+                sleep 0.2 2>/dev/null || sleep 1
+                done
                 echo MARK $(cat OWN/code) $(wc -c <OWN/out) $(wc -c <OWN/err)
                 cat OWN/out OWN/err
                 """

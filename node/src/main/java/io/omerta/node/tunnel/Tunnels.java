@@ -51,12 +51,10 @@ public final class Tunnels implements AutoCloseable {
             this.peer = peer;
             this.worker = worker;
             this.tunnel = new Tunnel(
-                    key,
-                    provider,
-                    life,
-                    flights.computeIfAbsent(peer, unknown -> new Flight()),
-                    worker,
-                    message -> carrier.accept(peer, message));
+                    key, provider, life, flights.computeIfAbsent(peer, unknown -> new Flight()), worker, message -> {
+                        traffic.sentBytes.add(message.length);
+                        carrier.accept(peer, message);
+                    });
         }
 
         /** Asks the provider for a sign of the machine, which is to contain the nonce that this gives. */
@@ -93,6 +91,7 @@ public final class Tunnels implements AutoCloseable {
     private final Map<Long, Line> lines = new LinkedHashMap<>();
     private final Map<PeerId, Flight> flights = new HashMap<>();
     private final AtomicLong waitingBytes = new AtomicLong();
+    private final Traffic traffic = new Traffic();
     private boolean settling;
     private @Nullable ScheduledFuture<?> alarm;
     private long alarmAt = Long.MAX_VALUE;
@@ -105,6 +104,11 @@ public final class Tunnels implements AutoCloseable {
     /** The thread of all tunnels and their sockets. */
     public EventLoop loop() {
         return loop;
+    }
+
+    /** From any thread. */
+    public Traffic traffic() {
+        return traffic;
     }
 
     /** Does something on that thread; from any. */
@@ -135,6 +139,7 @@ public final class Tunnels implements AutoCloseable {
     public void received(PeerId from, byte[] message) {
         Long key = Tunnel.sessionOf(message);
         if (key == null || waitingBytes.addAndGet(message.length) > WAITING_BYTES_MAX) {
+            traffic.drop(key == null ? "message_broken" : "message_too_many");
             waitingBytes.addAndGet(key == null ? 0 : -message.length);
             return;
         }
@@ -142,7 +147,14 @@ public final class Tunnels implements AutoCloseable {
             waitingBytes.addAndGet(-message.length);
             Line line = lines.get(key);
             if (line != null && line.peer.equals(from)) {
+                traffic.receivedBytes.add(message.length);
+                long refused = line.tunnel.refused();
                 line.tunnel.receive(message, System.nanoTime());
+                if (line.tunnel.refused() > refused) {
+                    traffic.drop("message_broken");
+                }
+            } else {
+                traffic.drop("message_no_session");
             }
         });
     }

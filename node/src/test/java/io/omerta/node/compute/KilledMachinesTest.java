@@ -1,111 +1,202 @@
 package io.omerta.node.compute;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.machine.Guests;
-import io.omerta.node.machine.ImageStore;
-import io.omerta.node.machine.MachineSize;
-import io.omerta.node.machine.Order;
-import io.omerta.node.machine.QemuCheck;
-import io.omerta.node.machine.QemuMachines;
 import io.omerta.node.tunnel.Tunnels;
-import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Kills a process that makes machines, or one of the machine's own, at any moment, and looks what the next start leaves of it.
- * The build does it a few times, {@code -Domerta.kills=100} more often.
+ * Kills the process that makes machines, QEMU, the guard, or several of them, at every moment around each entry of the journal, and
+ * looks what is left. The build tries a few of the cases, {@code -Domerta.kills=all} each.
  */
 class KilledMachinesTest {
-    private static final int KILLS = Integer.getInteger("omerta.kills", 3);
-    private static final long MOMENT_MILLIS_MAX = 2_500;
+    private static final boolean ALL = System.getProperty("omerta.kills") != null;
+    private static final List<String> LIFE = List.of(
+            "before MADE",
+            "MADE written",
+            "MADE synced",
+            "folder made",
+            "QEMU runs",
+            "QEMU ended",
+            "before GONE",
+            "GONE written",
+            "GONE synced");
+
+    /** Moments of a start that finds two machines. */
+    private static final int START_MOMENTS = 10;
+
+    private static final List<String> VICTIMS =
+            List.of("node", "qemu", "guard", "qemu guard", "node qemu", "node guard", "node qemu guard");
 
     @TempDir
     private Path folder;
 
-    /** Makes the machines of a room, one after the other, until it is killed. */
-    static final class Maker {
-        private Maker() {}
+    /** Processes are found by their session, so no other run on this computer may have the same. */
+    private final List<String> sessions = Stream.generate(
+                    () -> UUID.randomUUID().toString().replace("-", "").repeat(2))
+            .limit(2)
+            .toList();
 
-        public static void main(String[] arguments) throws Exception {
-            MachineRoom room = new MachineRoom(machines(), Path.of(arguments[0]), line -> {});
-            System.out.println("begins");
-            room.create(session(Integer.parseInt(arguments[1])));
+    private final List<Process> nodes = new ArrayList<>();
+
+    @BeforeAll
+    static void requireMachines() throws IOException {
+        Guests.qemu();
+        Guests.program("qemu-img", "qemu-utils");
+        Guests.image(Guests.store());
+    }
+
+    @AfterEach
+    void end() {
+        nodes.forEach(Process::destroyForcibly);
+        processes().forEach(ProcessHandle::destroyForcibly);
+    }
+
+    static Stream<Arguments> cases() {
+        if (!ALL) {
+            return Stream.of(Arguments.of("node", "QEMU runs", true), Arguments.of("qemu guard", "MADE written", true));
         }
+        return VICTIMS.stream().flatMap(victims -> LIFE.stream()
+                .flatMap(moment -> Stream.of(true, false).map(confined -> Arguments.of(victims, moment, confined))));
     }
 
-    private static Hash session(int number) {
-        byte[] bytes = new byte[Hash.BYTES];
-        bytes[7] = (byte) number;
-        bytes[0] = 0x77;
-        return Hash.of(bytes);
+    @ParameterizedTest
+    @MethodSource("cases")
+    void nothingIsLeftWhateverIsKilledAtAnEntry(String victims, String moment, boolean confined) throws Exception {
+        Process node = start(confined, sessions);
+        assertEquals(moment, advance(node, LIFE.indexOf(moment)));
+        assertEquals(confined && moment.equals("QEMU runs") ? 1 : 0, keys().size());
+        kill(node, victims);
+        if (victims.contains("node")) {
+            startAgain();
+        } else {
+            node.getOutputStream().close();
+            assertEquals(0, node.waitFor(), "a node that lives on needs no new start");
+        }
+        assertNothingIsLeft();
     }
 
-    private static QemuMachines machines() throws IOException {
-        QemuCheck check = Guests.qemu();
-        ImageStore images = Guests.store();
-        Order order = new Order(
-                PeerId.of(new byte[PeerId.BYTES]),
-                new MachineSize(1, 128L << 20),
-                Guests.image(images),
-                "A".repeat(68),
-                Order.ALONE);
-        return new QemuMachines(check, new Tunnels((to, message) -> {}), images, session -> Optional.of(order));
+    static IntStream momentsOfAStart() {
+        return ALL ? IntStream.range(0, START_MOMENTS) : IntStream.of(2);
     }
 
-    private static List<ProcessHandle> left(int number) {
-        String name = "omerta-" + session(number).toHex().substring(0, 16);
-        return ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains(name))
-                .toList();
+    @ParameterizedTest
+    @MethodSource("momentsOfAStart")
+    void nothingIsLeftIfTheNextStartIsKilledToo(int moment) throws Exception {
+        orphanMachines();
+        Process next = start(false, List.of());
+        assertEquals(moment == START_MOMENTS - 1, advance(next, moment).equals("compacted"));
+        kill(next, "node");
+        startAgain();
+        assertNothingIsLeft();
     }
 
     @Test
-    void nothingIsLeftWhateverIsKilledWhenever() throws Exception {
-        QemuMachines next = machines();
-        Random random = new Random(KILLS);
-        int whole = 0;
-        for (int i = 0; i < KILLS; i++) {
-            Process maker = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-Xmx64m",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            Maker.class.getName(),
-                            folder.toString(),
-                            "" + i)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            assertEquals("begins", maker.inputReader().readLine());
-            Thread.sleep(random.nextInt((int) MOMENT_MILLIS_MAX));
-            List<ProcessHandle> own = left(i);
-            while (i % 3 > 0 && own.isEmpty()) { // else a slow start would leave nothing to be found
-                Thread.sleep(10);
-                own = left(i);
-            }
-            whole += own.isEmpty() ? 0 : 1;
-            if (i % 3 > 0 && !own.isEmpty()) {
-                own.get(random.nextInt(own.size())).destroyForcibly(); // the guard, or QEMU, or what confines it
-            }
-            maker.destroyForcibly().waitFor();
-            new MachineRoom(next, folder, line -> {}).close();
-            assertEquals(List.of(), left(i), "processes after kill " + i);
-            try (var content = Files.list(folder)) {
-                assertEquals(List.of(folder.resolve("journal")), content.toList(), "files after kill " + i);
-            }
+    void nothingIsLeftIfTheJournalIsLost() throws Exception {
+        orphanMachines();
+        Files.delete(folder.resolve("journal"));
+        startAgain();
+        assertNothingIsLeft();
+    }
+
+    private void orphanMachines() throws Exception {
+        Process node = start(false, sessions);
+        advance(node, LIFE.indexOf("QEMU runs"));
+        kill(node, "node guard");
+        assertFalse(processes().isEmpty(), "without guard and confinement, QEMU runs on");
+    }
+
+    private Process start(boolean confined, List<String> machines) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                SteppedRoom.class.getName(),
+                folder.toString(),
+                "" + confined));
+        command.addAll(machines);
+        Process node = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        nodes.add(node);
+        return node;
+    }
+
+    /** Lets so many moments pass; gives the one at which it stands then. */
+    private static String advance(Process node, int moments) throws IOException {
+        node.getOutputStream().write("\n".repeat(moments).getBytes(StandardCharsets.US_ASCII));
+        node.getOutputStream().flush();
+        return node.inputReader().lines().skip(moments).findFirst().orElseThrow();
+    }
+
+    private void kill(Process node, String victims) throws InterruptedException {
+        List<ProcessHandle> killed = new ArrayList<>();
+        if (victims.contains("guard")) {
+            assertTrue(killed.addAll(processes().stream()
+                    .filter(process -> process.parent().equals(Optional.of(node.toHandle())))
+                    .toList()));
         }
-        assertTrue(whole > 0);
-        System.out.println(KILLS + " kills, " + whole + " of them when there were processes: nothing is left");
+        if (victims.contains("qemu")) {
+            assertTrue(killed.addAll(processes().stream()
+                    .filter(process -> process.info().command().orElse("").contains("qemu-system"))
+                    .toList()));
+        }
+        killed.forEach(ProcessHandle::destroyForcibly);
+        if (victims.contains("node")) {
+            node.destroyForcibly().waitFor();
+        }
+    }
+
+    private void startAgain() throws IOException {
+        try (Tunnels tunnels = new Tunnels((to, message) -> {});
+                MachineRoom room =
+                        new MachineRoom(SteppedRoom.machines(true, tunnels, session -> false), folder, line -> {})) {
+            assertEquals(List.of(), room.present());
+        }
+    }
+
+    private Stream<String> names() {
+        return sessions.stream().map(session -> "omerta-" + session.substring(0, 16));
+    }
+
+    private List<ProcessHandle> processes() {
+        return ProcessHandle.allProcesses()
+                .filter(process -> names().anyMatch(process.info().commandLine().orElse("")::contains))
+                .toList();
+    }
+
+    private List<Path> keys() {
+        return names().map(name -> Path.of("/dev/shm", name + ".key"))
+                .filter(Files::exists)
+                .toList();
+    }
+
+    private void assertNothingIsLeft() throws IOException {
+        assertEquals(List.of(), processes());
+        assertEquals(List.of(), keys());
+        try (Stream<Path> content = Files.list(folder)) {
+            assertEquals(List.of(folder.resolve("journal")), content.toList(), "folders, and the sockets in them");
+        }
     }
 }

@@ -13,8 +13,10 @@ import io.omerta.node.stream.UnreliableLink.Ears;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +118,22 @@ class GuestCardTest {
         assertTrue(socket.ended);
         assertEquals(0, card.size(), "connections left");
         assertEquals(0, link.provider().size(), "streams left");
+    }
+
+    @Test
+    void connectionsBeyondTheUnansweredOnesWaitAndAreNotRefused() {
+        List<SmallGuest.Socket> sockets = new ArrayList<>();
+        for (int i = 0; i < 130; i++) {
+            sockets.add(guest.connect(Addresses.CONSUMER, 80));
+        }
+        run(50, () -> {});
+        assertEquals(128, consumer.asked.size());
+        assertTrue(sockets.stream().noneMatch(socket -> socket.refused));
+        consumer.asked.get(0).accept();
+        run(50, () -> {});
+        guest.connect(Addresses.CONSUMER, 80);
+        run(50, () -> {});
+        assertEquals(129, consumer.asked.size());
     }
 
     @Test
@@ -223,9 +241,7 @@ class GuestCardTest {
             }
         }
         frames.take();
-        assertEquals(
-                EnumSet.complementOf(EnumSet.of(FrameFault.TOO_MANY)),
-                card.faults().keySet());
+        assertEquals(EnumSet.allOf(FrameFault.class), card.faults().keySet());
         byte[] content = randomBytes(100_000);
         socket.send(content);
         ByteBuffer taken = ByteBuffer.allocate(content.length);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ public final class Guests {
 
     private Guests() {}
 
-    private static void require(boolean there, String otherwise) {
+    public static void require(boolean there, String otherwise) {
         if (System.getenv("CI") != null && !there) {
             throw new AssertionError(otherwise);
         }
@@ -21,7 +22,7 @@ public final class Guests {
     }
 
     /** Requires a program that a test calls. */
-    static void program(String name, String debianPackage) {
+    public static void program(String name, String debianPackage) {
         program(name, "--version", debianPackage);
     }
 
@@ -30,6 +31,12 @@ public final class Guests {
         require(
                 QemuCheck.output(List.of(name, version)).isPresent(),
                 "this needs " + name + ", of Debian's package " + debianPackage);
+    }
+
+    /** Runs a program; whether it has succeeded. */
+    public static boolean succeeds(Object... command) {
+        return QemuCheck.output(Arrays.stream(command).map(String::valueOf).toList())
+                .isPresent();
     }
 
     public static QemuCheck qemu() {

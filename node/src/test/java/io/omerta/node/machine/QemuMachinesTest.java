@@ -8,7 +8,9 @@ import io.omerta.node.compute.Machines;
 import io.omerta.node.egress.Egress;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.egress.Forward;
+import io.omerta.node.egress.StartData;
 import io.omerta.node.rent.SshKey;
+import io.omerta.node.swarm.TaskScriptTrial;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.Sha256Hasher;
@@ -59,9 +61,10 @@ class QemuMachinesTest {
                         "-o",
                         "LogLevel=ERROR",
                         "root@127.0.0.1",
-                        command)
+                        "timeout 120 sh")
                 .redirectErrorStream(true)
                 .start();
+        process.getOutputStream().write(command.getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(process.waitFor(60, TimeUnit.SECONDS));
@@ -89,7 +92,7 @@ class QemuMachinesTest {
         Image image = Guests.image(images);
         SshKey key = SshKey.in(folder.resolve("ssh"));
         ExecutorService lookups = Executors.newSingleThreadExecutor();
-        Path own = Files.createDirectories(folder.resolve("m"));
+        Path own = Files.createDirectories(folder.resolve("too long, for a socket".repeat(5)));
         try (ServerSocket web = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 Tunnels consumer = new Tunnels((to, message) -> provider.get().received(CONSUMER, message));
                 Tunnels ofProvider = new Tunnels((to, message) -> consumer.received(CONSUMER, message))) {
@@ -129,9 +132,30 @@ class QemuMachinesTest {
                     "hello machine",
                     ssh(key, forward.port(), "wget -q -O - http://consumer:" + web.getLocalPort() + "/"));
             long began = System.nanoTime();
-            String refused = ssh(key, forward.port(), "wget -O - http://10.255.255.1/; wget -O - http://10.0.2.2/");
+            String refused = ssh(
+                    key,
+                    forward.port(),
+                    "wget -O - http://consumer:" + forward.port() + "/; wget -O - http://10.0.2.4:" + forward.port()
+                            + "/");
             assertEquals(2, refused.split("Connection refused", -1).length - 1, refused);
             assertTrue(System.nanoTime() - began < 10_000_000_000L, "nothing waits for a time-out");
+            TaskScriptTrial.assertTasksRun(script -> ssh(key, forward.port(), script));
+            StartData data = new StartData("01", "machine", key.publicKey(), "ä".repeat(32_768));
+            consumer.run(() -> egress.serve(data));
+            String found = ssh(
+                    key,
+                    forward.port(),
+                    "for f in user-data meta-data else; do wget -q -O - http://10.0.2.2/$f 2>&1; done");
+            assertTrue(found.startsWith(data.userData() + "instance-id: omerta-01\n"));
+            assertTrue(
+                    found.contains("  - ssh-ed25519 " + key.publicKey() + "\n") && found.endsWith("404 Not Found\n"));
+            for (int i = 0; i < 2; i++) {
+                assertTrue(
+                        machines.console(SESSION).contains("the machine is up"), "reading the console leaves it there");
+            }
+            assertTrue(consumer.traffic().bytes().getOrDefault("sent", 0L) > 65_536);
+            ofProvider.received(CONSUMER, new byte[3]);
+            assertEquals(1L, ofProvider.traffic().dropped().get("message_broken"));
             machine.pause(true);
             while (machine.answer(SESSION, nonce).isPresent()) {
                 TimeUnit.MILLISECONDS.sleep(20); // until its last answer is too old

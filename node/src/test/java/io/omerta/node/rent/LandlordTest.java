@@ -2,6 +2,7 @@ package io.omerta.node.rent;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,12 +11,16 @@ import io.omerta.node.compute.Rentals;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineSize;
+import io.omerta.node.machine.Order;
 import io.omerta.node.machine.QemuCheck;
+import io.omerta.node.machine.QemuMachines;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -75,8 +80,8 @@ class LandlordTest {
                         return CompletableFuture.failedFuture(e);
                     }
                 },
-                () -> disk);
-        landlord.open(rentals, session -> "");
+                new Capacity(2, 4 * MEMORY, () -> disk));
+        landlord.open(rentals, session -> "", () -> new QemuMachines.Speed("kvm", 1_500));
     }
 
     @AfterEach
@@ -151,6 +156,58 @@ class LandlordTest {
         assertTrue(landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 1_999_999).startsWith("the price is 2 credits"));
         assertEquals("it pays for less than ten minutes", landlord.refusesLock(CONSUMER, SESSION, 300_000, 2_000_000));
         assertEquals("nobody pays so much", landlord.refusesLock(CONSUMER, SESSION, Long.MAX_VALUE, Long.MAX_VALUE));
+    }
+
+    @Test
+    void whatIsPromisedCountsAgainstTheComputer() throws IOException {
+        Order order = new Order(CONSUMER, new MachineSize(1, MEMORY, 600L << 20), image, "A".repeat(68), Order.ALONE);
+        Capacity capacity = new Capacity(1, 4 * MEMORY, () -> disk);
+        assertEquals("", capacity.refusal(order, List.of(), mine));
+        assertEquals(
+                "it has 404 MiB of disk left, and this machine with its image needs 620",
+                capacity.refusal(order, List.of(order), mine));
+        assertEquals(
+                "it has 164 MiB of memory left for machines, and this one needs 430",
+                capacity.refusal(order, List.of(order, order), mine));
+        assertEquals(1, capacity.limit(new MachineSize(8, MEMORY)).cpus());
+    }
+
+    @Test
+    void onlyItsConsumerGivesAReservationBack() throws IOException {
+        reserve(SESSION, 1, 3_600, 2_000_000);
+        landlord.answer(OTHER, Note.about("cancel").with("session", SESSION));
+        assertTrue(landlord.awaits(CONSUMER));
+        landlord.answer(CONSUMER, Note.about("cancel").with("session", SESSION));
+        assertFalse(landlord.awaits(CONSUMER));
+        assertTrue(landlord.order(SESSION).isEmpty());
+    }
+
+    @Test
+    void theProviderItselfRefusesACloudImageThatNamesAnotherFile() throws Exception {
+        byte[] header = ByteBuffer.allocate(512)
+                .putInt(0x514649fb)
+                .putInt(3)
+                .putLong(200)
+                .array();
+        image = new Image(List.of(theirs.add(Image.Role.CLOUD, Files.write(folder.resolve("cloud"), header))));
+        theirs.name("cloud", image);
+        reserve(SESSION, 1, 3_600, 2_000_000);
+        while (state(CONSUMER).equals("fetching")) {
+            Thread.sleep(5);
+        }
+        assertTrue(landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000)
+                .startsWith("the cloud image has content in another file"));
+    }
+
+    @Test
+    void oldPartsAreDroppedUnlessANameLeadsToThem() throws IOException {
+        Path old = theirs.file(theirs.add(Image.Role.ROOT, Files.write(folder.resolve("old"), new byte[1])));
+        Path recent = theirs.file(theirs.add(Image.Role.ROOT, Files.write(folder.resolve("recent"), new byte[2])));
+        Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+        Files.setLastModifiedTime(theirs.file(image.parts().get(0)), FileTime.fromMillis(0));
+        theirs.forgetUnused();
+        assertFalse(Files.exists(old));
+        assertTrue(Files.exists(recent) && theirs.isSound(image));
     }
 
     @Test

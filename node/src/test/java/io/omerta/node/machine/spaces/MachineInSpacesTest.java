@@ -23,12 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A real machine whose provider and consumer are in networks of their own. The build looks whether anything leaves at the
- * provider; with {@code -Domerta.machines=all} the way between the two is cut for 20 s under a download, and the time that the
+ * provider; with {@code -Domerta.machines=all} the way between the two is cut under a download, for 20 s in which the consumer gets another
+ * address and for 100 s in which the provider does, and the time that the
  * processors spend is printed.
  */
 class MachineInSpacesTest {
     private static final boolean ALL = "all".equals(System.getProperty("omerta.machines"));
     private static final int FIGURE_MEBIBYTES = 128;
+    private static final int CUT_MEBIBYTES = 64;
 
     @TempDir
     private Path folder;
@@ -90,7 +92,7 @@ class MachineInSpacesTest {
                     Spaces.CONSUMER,
                     "10.0.2.2",
                     "192.0.2.1",
-                    "169.254.169.254")) {
+                    "169.254.77.7")) {
                 String said = shell.run("wget -O - http://" + forbidden + "/1");
                 assertTrue(said.contains("Connection refused"), forbidden + ": " + said);
                 shell.run("echo x | nc -u -w 1 " + forbidden + " 53; ping -c 1 -W 1 " + forbidden);
@@ -122,10 +124,14 @@ class MachineInSpacesTest {
                 (cpuSeconds(provider) - before[0]) / gibibytes,
                 (cpuSeconds(consumer) - before[1]) / gibibytes));
         for (int seconds : new int[] {20, 100}) {
+            long received = spaces.providerBytes();
             Thread cutting = new Thread(() -> {
                 try {
-                    Thread.sleep(700);
+                    while (spaces.providerBytes() < received + (8 << 20)) {
+                        Thread.sleep(100);
+                    }
                     spaces.cut(true);
+                    spaces.move(seconds == 100);
                     Thread.sleep(seconds * 1_000L);
                     spaces.cut(false);
                 } catch (IOException | InterruptedException e) {
@@ -133,8 +139,7 @@ class MachineInSpacesTest {
                 }
             });
             cutting.start();
-            assertEquals(
-                    md5(FIGURE_MEBIBYTES), shell.run(download(FIGURE_MEBIBYTES)), "after a cut of " + seconds + " s");
+            assertEquals(md5(CUT_MEBIBYTES), shell.run(download(CUT_MEBIBYTES)), "after a cut of " + seconds + " s");
             assertTrue(!cutting.isAlive(), "the download was over before the cut");
             System.out.println("a download has survived a cut of " + seconds + " s");
         }

@@ -67,13 +67,13 @@ final class SpacePrograms {
     }
 
     /** A mesh and the tunnels that it carries. */
-    private static Tunnels tunnels(int number, String address, List<BootstrapPeer> others) throws IOException {
+    private static Tunnels tunnels(int number, List<BootstrapPeer> others) throws IOException {
         AtomicReference<UdpMesh> mesh = new AtomicReference<>();
         Tunnels tunnels = new Tunnels((to, message) -> mesh.get().sendTunnelled(to, message));
         mesh.set(UdpMesh.open(
                 identity(number),
                 new NetworkKey(new byte[NetworkKey.BYTES]),
-                new UdpSettings(new InetSocketAddress(address, PORT), others, null, MeshSettings.DEFAULT),
+                new UdpSettings(new InetSocketAddress("0.0.0.0", PORT), others, null, MeshSettings.DEFAULT),
                 new LinkListener() {
                     @Override
                     public void received(PeerId from, byte[] message) {}
@@ -100,8 +100,8 @@ final class SpacePrograms {
                 Guests.image(images),
                 SshKey.in(folder.resolve("ssh")).publicKey(),
                 Order.ALONE);
-        QemuMachines machines = new QemuMachines(
-                QemuCheck.find(), tunnels(1, Spaces.PROVIDER, List.of()), images, session -> Optional.of(order));
+        QemuMachines machines =
+                new QemuMachines(QemuCheck.find(), tunnels(1, List.of()), images, session -> Optional.of(order));
         Path own = Files.createDirectories(folder.resolve("m"));
         Machines.Running unused = machines.create(SESSION, own);
         System.out.println("up");
@@ -111,7 +111,7 @@ final class SpacePrograms {
 
     /** Runs each line of its input on the machine, and says how many bytes follow, then them. */
     private static void consumer(Path folder) throws Exception {
-        Tunnels tunnels = tunnels(2, Spaces.CONSUMER, List.of(new BootstrapPeer("", Spaces.PROVIDER, PORT)));
+        Tunnels tunnels = tunnels(2, List.of(new BootstrapPeer("", Spaces.PROVIDER, PORT)));
         CompletableFuture<Boolean> heard = new CompletableFuture<>();
         AtomicReference<Egress> opened = new AtomicReference<>();
         tunnels.run(() -> {

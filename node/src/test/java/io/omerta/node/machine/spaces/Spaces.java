@@ -38,12 +38,12 @@ final class Spaces implements AutoCloseable {
             ip -n ${name}c address add 192.0.2.2/24 dev internet
             ip -n ${name}i address add 192.0.2.1/24 dev eth
             ip -n ${name}i address add 198.51.100.7/32 dev lo
-            ip -n ${name}i address add 169.254.169.254/32 dev lo
+            ip -n ${name}i address add 169.254.77.7/32 dev lo
             for each in "p wan" "p lan" "c provider" "c internet" "i eth" "l eth"; do
               ip -n $name${each% *} link set ${each#* } up
             done
             ip -n ${name}c route add 198.51.100.0/24 via 192.0.2.1
-            ip -n ${name}c route add 169.254.169.254/32 via 192.0.2.1
+            ip -n ${name}c route add 169.254.77.7/32 via 192.0.2.1
             """;
 
     private final String name = "omerta-vm-" + ProcessHandle.current().pid();
@@ -95,6 +95,21 @@ final class Spaces implements AutoCloseable {
     /** Cuts the way between provider and consumer, or mends it. */
     void cut(boolean cut) throws IOException {
         shell("ip -n " + name + "c link set provider " + (cut ? "down" : "up"));
+    }
+
+    /** What the provider has received from the consumer. */
+    long providerBytes() throws IOException {
+        return Long.parseLong(start('p', List.of("cat", "/sys/class/net/wan/statistics/rx_bytes"))
+                .inputReader()
+                .readLine());
+    }
+
+    /** Gives the provider or the consumer another address. */
+    void move(boolean provider) throws IOException {
+        String ip = "ip -n " + name + (provider ? "p" : "c") + " address ";
+        String device = "/24 dev " + (provider ? "wan" : "provider");
+        String old = provider ? PROVIDER : CONSUMER;
+        shell(ip + "del " + old + device + "; " + ip + "add " + old + "0" + device);
     }
 
     private static void shell(String script) throws IOException {

@@ -1,0 +1,65 @@
+package io.omerta.node.rent;
+
+import io.omerta.node.machine.Image;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.MachineSize;
+import io.omerta.node.machine.Order;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * What a provider's computer can spare, whatever its owner offers.
+ *
+ * @param cpus of the largest machine
+ * @param memoryBytes of all machines together
+ * @param diskBytes what images and disks may still take
+ */
+record Capacity(int cpus, long memoryBytes, LongSupplier diskBytes) {
+    /** A core and a quarter of the memory stay the owner's. */
+    static Capacity ofThisComputer(ImageStore images) {
+        return new Capacity(
+                Math.max(1, Runtime.getRuntime().availableProcessors() - 1),
+                PhysicalMemory.bytes() / 4 * 3,
+                images::spareBytes);
+    }
+
+    /** As much of an offered size as can be had. */
+    MachineSize limit(MachineSize offered) {
+        return new MachineSize(Math.min(cpus, offered.cpus()), offered.memoryBytes(), offered.scratchBytes());
+    }
+
+    /**
+     * Why there is no room for another machine, with the figures; or an empty text.
+     *
+     * @param promised the others; each may yet fill its whole disk
+     */
+    String refusal(Order order, List<Order> promised, ImageStore images) {
+        long memory = memoryBytes
+                - promised.stream()
+                        .mapToLong(other -> other.size().spentBytes())
+                        .sum();
+        if (order.size().spentBytes() > memory) {
+            return "it has " + (Math.max(0, memory) >> 20) + " MiB of memory left for machines, and this one needs "
+                    + (order.size().spentBytes() >> 20);
+        }
+        long disk = Math.max(
+                0,
+                diskBytes.getAsLong()
+                        - promised.stream()
+                                .mapToLong(other -> diskBytes(other, images))
+                                .sum());
+        long needed = diskBytes(order, images);
+        return needed > disk
+                ? "it has " + (disk >> 20) + " MiB of disk left, and this machine with its image needs "
+                        + (((needed - 1) >> 20) + 1)
+                : "";
+    }
+
+    private static long diskBytes(Order order, ImageStore images) {
+        return order.size().spentDiskBytes()
+                + order.image().parts().stream()
+                        .filter(part -> !images.has(part))
+                        .mapToLong(Image.Part::bytes)
+                        .sum();
+    }
+}
