@@ -62,6 +62,11 @@ final class StubbornSets {
     private final long[] sends;
     private final long[] available;
 
+    /** What could arrive at each member when it last did all it can, if it has. */
+    private final long[] stepped;
+
+    private final boolean[] isStepped;
+
     /** @param graphs of the session's transaction, not empty */
     StubbornSets(
             Session session,
@@ -84,6 +89,8 @@ final class StubbornSets {
             }
         }
         this.everybody = this.graphs.size() == Long.SIZE ? -1 : (1L << this.graphs.size()) - 1;
+        this.stepped = new long[this.graphs.size()];
+        this.isStepped = new boolean[this.graphs.size()];
         this.sends = new long[this.graphs.size()];
         this.reached = new long[this.graphs.size()];
         this.available = new long[this.graphs.size()];
@@ -228,33 +235,37 @@ final class StubbornSets {
             ActorState actor = state.actors[place];
             reached[place] = (chosen >>> place & 1) == 0 ? 1L << actor.state : 0;
             sends[place] = 0;
+            isStepped[place] = false;
         }
         long sent = 0;
-        boolean more = true;
-        while (more) {
-            long before = sent;
-            more = false;
+        long before;
+        do {
+            before = sent;
             for (int place = 0; place < reached.length; place++) {
-                long known = reached[place];
-                if (known != 0) {
+                if (reached[place] != 0) {
                     step(state, place, sent);
                     sent |= sends[place];
                 }
-                more |= reached[place] != known;
             }
-            more |= sent != before;
-        }
+        } while (sent != before);
         return sent;
     }
 
-    /** Lets a member do all it can in the states it has come to, given what all others can send. */
+    /** Lets a member do all it can from the states it has come to, given what all others can send. */
     private void step(SystemState state, int place, long sent) {
         ActorGraph graph = graphs.get(place);
         long arriving = available[place] | (sent & graph.received);
         if (state.faults.lies() > 0 && session.members().get(place).byzantine()) {
             sends[place] = graph.sent;
         }
-        for (long left = reached[place]; left != 0; left &= left - 1) {
+        if (arriving == stepped[place] && isStepped[place]) {
+            return;
+        }
+        stepped[place] = arriving;
+        isStepped[place] = true;
+        long done = 0;
+        for (long left = reached[place]; left != 0; left = reached[place] & ~done) {
+            done |= Long.lowestOneBit(left);
             for (ActorGraph.Edge edge : graph.edges(Long.numberOfTrailingZeros(left))) {
                 if (isPossible(state, place, edge, arriving)) {
                     reached[place] |= 1L << edge.to();
