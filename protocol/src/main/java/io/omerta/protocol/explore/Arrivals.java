@@ -149,7 +149,7 @@ final class Arrivals implements VainLetters.Tally {
                 state,
                 state.actors[0],
                 isLost ? Moves.index(move) : NO_PLACE,
-                isLost ? Flight.EMPTY : sentByFault,
+                isLost ? Flight.empty() : sentByFault,
                 state.faults.lies() - 1);
     }
 

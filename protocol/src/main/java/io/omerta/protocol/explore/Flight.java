@@ -10,7 +10,7 @@ import java.util.Arrays;
  * copy, oldest first.
  */
 final class Flight {
-    static final long[] EMPTY = {};
+    private static final long[] EMPTY = {};
 
     private static final int SIX_BITS = 63;
     private static final int TO_SHIFT = 6;
@@ -22,6 +22,10 @@ final class Flight {
     private static final long COPY = 1L << COPIES_SHIFT;
 
     private Flight() {}
+
+    static long[] empty() {
+        return EMPTY;
+    }
 
     /** One copy of a letter. */
     static long word(Letter letter) {

@@ -255,7 +255,7 @@ final class Reactions {
                 isRefusal && (notAwaited != null || actor.isAtEnd()),
                 answers.toArray(NO_ANSWERS),
                 sent.isEmpty()
-                        ? Flight.EMPTY
+                        ? Flight.empty()
                         : sent.stream().mapToLong(Flight::word).toArray(),
                 bits(started.keySet()));
     }

@@ -34,7 +34,8 @@ final class Successors {
     /** The states in which a session can begin: all members have started, one after the other. */
     List<Successor> beginnings(Faults faults) {
         ActorState[] actors = session.members().stream().map(reactions::initial).toArray(ActorState[]::new);
-        SystemState nothing = new SystemState(actors, Flight.EMPTY, new Answer[0], faults, 0, ticks ? Due.NONE : null);
+        SystemState nothing =
+                new SystemState(actors, Flight.empty(), new Answer[0], faults, 0, ticks ? Due.NONE : null);
         reactions.setClock(nothing.due);
         List<Successor> begun = new ArrayList<>();
         begin(nothing, 0, List.of(), begun);
