@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** True statements that may count later: a lock before them is missing, or money. Bounded; the oldest give way. */
@@ -49,7 +50,7 @@ final class WaitingStatements {
 
     /** Whether a lock waits with these very signatures, which were verified when it came. */
     boolean has(Hash id, Struct lock) {
-        return lock.equals(locks.get(id));
+        return Objects.equals(lock, locks.get(id));
     }
 
     boolean remove(Hash id) {
