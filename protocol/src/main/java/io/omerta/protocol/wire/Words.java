@@ -62,6 +62,7 @@ public abstract sealed class Words extends Octets permits Hash, PeerId, Signatur
         return ((w0 ^ that.w0) | (w1 ^ that.w1) | (w2 ^ that.w2) | (w3 ^ that.w3)) == 0;
     }
 
+    @SuppressWarnings("ConstantOverflow") // a hash is meant to wrap around
     final int mixed() {
         return Long.hashCode((((Hash.BYTES * MULTIPLIER + w0) * MULTIPLIER + w1) * MULTIPLIER + w2) * MULTIPLIER + w3);
     }
