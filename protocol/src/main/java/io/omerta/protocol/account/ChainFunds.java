@@ -6,6 +6,7 @@ import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Value;
 import java.util.Collections;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +32,11 @@ public final class ChainFunds {
     /** Longer than a session, its attestation and the claims after it can last from the expiry of the lock on. */
     private static final long SESSION_MILLIS_MAX = 2 * DAY_MILLIS;
 
-    /** The witnesses of a lock ask about one chain, each several times. */
-    private static final int CHAINS_REMEMBERED = 64;
+    /** The witnesses of a lock ask about one chain, each several times, and those of the next about the same with a few blocks more. */
+    private static final int CHAINS_REMEMBERED = 1024;
+
+    /** @param last signature of the last of so many blocks, which covers all before it */
+    private record Reading(int blocks, Signature last, SortedMap<Hash, Cost> costs, Map<Hash, SessionCost> bySession) {}
 
     /** @param open the lock, or null if it was released or settled, so that only the cost is left */
     private record Cost(long micros, EscrowReader.@Nullable Lock open) {}
@@ -40,8 +45,8 @@ public final class ChainFunds {
     private final SettlementReader settlements;
     private final long finalityMillis;
 
-    /** Costs on which time has no influence, by the signature of the chain's last block, which covers all before it. */
-    private final Map<Signature, Map<Hash, SessionCost>> known = new RecentlyUsed<>(CHAINS_REMEMBERED);
+    /** Costs on which time has no influence, by the owner of the chain. */
+    private final Map<PeerId, Reading> known = new RecentlyUsed<>(CHAINS_REMEMBERED);
 
     /**
      * @param escrow transaction 00
@@ -70,19 +75,26 @@ public final class ChainFunds {
         if (blocks.isEmpty()) {
             return Optional.of(Collections.emptyMap());
         }
-        Signature last = blocks.get(blocks.size() - 1).signature();
-        Map<Hash, SessionCost> bySession = known.get(last);
-        if (bySession == null) {
-            Map<Hash, Cost> costs = new TreeMap<>();
-            if (replay(blocks, nowMillis, costs) < blocks.size()) {
-                return Optional.empty();
-            }
-            Map<Hash, SessionCost> found = new TreeMap<>();
-            costs.forEach((session, cost) -> found.put(session, new SessionCost(cost.micros(), cost.open() != null)));
-            bySession = Collections.unmodifiableMap(found);
-            if (blocks.stream().noneMatch(block -> block.type().equals(EXPIRY))) {
-                known.put(last, bySession);
-            }
+        Block last = blocks.get(blocks.size() - 1);
+        Reading earlier = known.get(last.owner());
+        if (earlier == null
+                || earlier.blocks > blocks.size()
+                || !blocks.get(earlier.blocks - 1).signature().equals(earlier.last)) {
+            earlier = new Reading(0, last.signature(), new TreeMap<>(), Collections.emptyMap());
+        }
+        if (earlier.blocks == blocks.size()) {
+            return Optional.of(earlier.bySession);
+        }
+        List<Block> more = blocks.subList(earlier.blocks, blocks.size());
+        SortedMap<Hash, Cost> costs = new TreeMap<>(earlier.costs);
+        if (replay(more, nowMillis, costs) < more.size()) {
+            return Optional.empty();
+        }
+        Map<Hash, SessionCost> found = new TreeMap<>();
+        costs.forEach((session, cost) -> found.put(session, new SessionCost(cost.micros(), cost.open() != null)));
+        Map<Hash, SessionCost> bySession = Collections.unmodifiableMap(found);
+        if (more.stream().noneMatch(block -> block.type().equals(EXPIRY))) {
+            known.put(last.owner(), new Reading(blocks.size(), last.signature(), costs, bySession));
         }
         return Optional.of(bySession);
     }
@@ -99,7 +111,7 @@ public final class ChainFunds {
         if (costs.isEmpty()) {
             return OptionalLong.empty();
         }
-        long micros = incomes.micros(blocks.get(0).owner());
+        long micros = incomes.micros(blocks.get(blocks.size() - 1).owner());
         for (Map.Entry<Hash, SessionCost> cost : costs.get().entrySet()) {
             if (counts.test(cost.getKey())) {
                 micros -= Math.min(Math.max(cost.getValue().micros(), incomes.chargedMicros(cost.getKey())), micros);

@@ -5,6 +5,8 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -33,7 +35,7 @@ public final class HeldFunds {
         }
     }
 
-    private final TreeMap<PeerId, TreeMap<Hash, Held>> byConsumer = new TreeMap<>();
+    private final Map<PeerId, TreeMap<Hash, Held>> byConsumer = new LinkedHashMap<>();
 
     public HeldFunds() {}
 

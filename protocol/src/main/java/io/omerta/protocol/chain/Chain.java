@@ -6,9 +6,13 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
+import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.RandomAccess;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +32,17 @@ public final class Chain {
     private final Block head;
     private final Hash headHash;
     private final long firstHeight;
+    private final long height;
+
+    /** Of the encodings of all blocks that are kept. */
+    private final long bytes;
 
     private Chain(@Nullable Chain shorter, Block head, Hash headHash) {
         this.shorter = shorter;
         this.head = head;
         this.headHash = headHash;
+        this.height = head.height();
+        this.bytes = head.encodedBytes() + (shorter == null ? 0 : shorter.bytes);
         if (shorter == null) {
             this.firstHeight = head.height();
             this.jump = this;
@@ -146,7 +156,7 @@ public final class Chain {
 
     /** The height of the last block. */
     public long height() {
-        return head.height();
+        return height;
     }
 
     /** The last block, as others may refer to it. */
@@ -208,27 +218,54 @@ public final class Chain {
             throw new IllegalArgumentException(
                     "the chain has blocks " + firstHeight + " to " + height() + ", but not " + toHeight);
         }
-        ArrayDeque<Block> blocks = new ArrayDeque<>();
-        for (Chain at = last; at != null; at = at.shorter) {
-            blocks.push(at.head);
-        }
-        return List.copyOf(blocks);
+        return new Backwards<>(last, link -> link.head);
     }
 
     /** All kept blocks up to a height, or null if it is not one of theirs or they are too many for one segment. */
-    public @Nullable VerifiedSegment beginningUpTo(long height) {
-        if (height < firstHeight || height > height()) {
+    public @Nullable VerifiedSegment beginningUpTo(long toHeight) {
+        Chain last = linkAt(toHeight);
+        if (last == null
+                || toHeight - firstHeight >= ChainSegment.BLOCKS_MAX
+                || ChainSegment.FRAME_BYTES_MAX + last.bytes > ChainSegment.ENCODED_BYTES_MAX) {
             return null;
         }
-        ChainSegment segment = page(firstHeight, height);
-        if (segment.blocks().size() <= height - firstHeight) {
-            return null;
+        return new VerifiedSegment(
+                new Backwards<>(last, link -> link.head), new Backwards<>(last, link -> link.headHash));
+    }
+
+    /**
+     * Something of each link up to one, oldest first. Who reads a chain again mostly looks at its last blocks: links are found from
+     * the end, as far as they are asked for. Not for use by several threads.
+     */
+    private static final class Backwards<T> extends AbstractList<T> implements RandomAccess {
+        private final Chain last;
+        private final Function<Chain, T> part;
+
+        /** The newest first. */
+        private final List<Chain> found = new ArrayList<>();
+
+        Backwards(Chain last, Function<Chain, T> part) {
+            this.last = last;
+            this.part = part;
+            found.add(last);
         }
-        Hash[] hashes = new Hash[segment.blocks().size()];
-        for (Chain at = linkAt(height); at != null; at = at.shorter) {
-            hashes[(int) (at.height() - firstHeight)] = at.headHash;
+
+        @Override
+        public int size() {
+            return (int) (last.height - last.firstHeight + 1);
         }
-        return new VerifiedSegment(segment, List.of(hashes));
+
+        @Override
+        public T get(int index) {
+            if (index == 0) {
+                return part.apply(Objects.requireNonNull(last.linkAt(last.firstHeight)));
+            }
+            int back = size() - 1 - Objects.checkIndex(index, size());
+            while (found.size() <= back) {
+                found.add(Objects.requireNonNull(found.get(found.size() - 1).shorter));
+            }
+            return part.apply(found.get(back));
+        }
     }
 
     private @Nullable Chain linkAt(long height) {

@@ -1,5 +1,7 @@
 package io.omerta.protocol.chain;
 
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Limits;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
@@ -58,6 +60,27 @@ public record ChainSegment(List<Block> blocks) {
             count++;
         }
         return new ChainSegment(blocks.subList(0, count));
+    }
+
+    /**
+     * The encoding of a segment, from that of its first blocks.
+     *
+     * @param earlier the encoding of the segment of so many of them
+     */
+    public static ByteString encodeLonger(ByteString earlier, int earlierBlocks, List<Block> blocks) {
+        CanonicalEncoder encoder = new CanonicalEncoder();
+        int listAt =
+                encoder.append(Struct.of(CODEC.type().shape(), ValueList.EMPTY)).length()
+                        - ValueList.EMPTY.encodedBytes();
+        int earlierAt = encoder.seek(listAt).beginList(earlierBlocks).length();
+        int blocksAt = encoder.seek(listAt).beginList(blocks.size()).length();
+        blocks.subList(earlierBlocks, blocks.size()).forEach(block -> encoder.append(Block.CODEC.toStruct(block)));
+        int earlierBytes = earlier.length() - earlierAt;
+        byte[] bytes = new byte[encoder.length() + earlierBytes];
+        System.arraycopy(encoder.buffer(), 0, bytes, 0, blocksAt);
+        earlier.copyTo(earlierAt, bytes, blocksAt);
+        System.arraycopy(encoder.buffer(), blocksAt, bytes, blocksAt + earlierBytes, encoder.length() - blocksAt);
+        return ByteString.ofOwned(bytes);
     }
 
     private static void requireCount(int blocks) {

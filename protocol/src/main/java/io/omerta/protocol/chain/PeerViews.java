@@ -107,9 +107,15 @@ public final class PeerViews {
 
     private Optional<ForkEvidence> contradiction(Acquaintance known, SignedHeader seen) {
         long height = seen.header().height();
-        return known.headers().subMap(height - 1, true, height + 1, true).values().stream()
-                .flatMap(earlier -> ForkEvidence.between(earlier, seen, hasher).stream())
-                .findFirst();
+        for (SignedHeader earlier :
+                known.headers().subMap(height - 1, true, height + 1, true).values()) {
+            Optional<ForkEvidence> fork =
+                    earlier.equals(seen) ? Optional.empty() : ForkEvidence.between(earlier, seen, hasher);
+            if (fork.isPresent()) {
+                return fork;
+            }
+        }
+        return Optional.empty();
     }
 
     private void put(Acquaintance acquaintance, SignedHeader seen) {

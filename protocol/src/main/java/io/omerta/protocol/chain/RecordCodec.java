@@ -1,6 +1,8 @@
 package io.omerta.protocol.chain;
 
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.TypeDescriptor;
@@ -54,6 +56,30 @@ public final class RecordCodec<T> {
 
     public byte[] encode(T record) {
         return codec.encode(write.apply(record));
+    }
+
+    private record Written<T>(RecordCodec<T> codec, T record, byte[] bytes) implements Parcel {
+        @Override
+        public int length() {
+            return bytes.length;
+        }
+    }
+
+    /**
+     * The encoding of a record with the record itself, which a receiver in the same thread need not read.
+     *
+     * @param record immutable, and of the declared type by its construction
+     */
+    public Parcel parcel(T record) {
+        return new Written<>(this, record, CanonicalEncoder.encode(write.apply(record)));
+    }
+
+    /** Like {@link #parse(byte[])}. */
+    @SuppressWarnings("unchecked") // this codec has written it
+    public Parsed<T> parse(Parcel input) {
+        return input instanceof Written<?> written && written.codec == this && written.length() <= bytesMax
+                ? new Parsed.Read<>((T) written.record)
+                : parse(input.bytes());
     }
 
     /** Reads a record. Never throws. */

@@ -7,25 +7,30 @@ import java.util.List;
 /** Blocks that follow one another in one chain and are signed by its owner. Made by {@link SegmentVerifier}, and by
  * {@link Chain} of what it has signed or been given so. */
 public final class VerifiedSegment {
-    private final ChainSegment segment;
+    private final List<Block> blocks;
     private final List<Hash> hashes;
 
     VerifiedSegment(ChainSegment segment, List<Hash> hashes) {
-        this.segment = segment;
-        this.hashes = List.copyOf(hashes);
+        this(segment.blocks(), List.copyOf(hashes));
+    }
+
+    /** @param blocks unmodifiable like the hashes, and few enough for a segment */
+    VerifiedSegment(List<Block> blocks, List<Hash> hashes) {
+        this.blocks = blocks;
+        this.hashes = hashes;
     }
 
     public PeerId owner() {
-        return segment.blocks().get(0).owner();
+        return head().owner();
     }
 
     public ChainSegment segment() {
-        return segment;
+        return new ChainSegment(blocks);
     }
 
     /** At least one, unmodifiable. */
     public List<Block> blocks() {
-        return segment.blocks();
+        return blocks;
     }
 
     /** The hash of the block at an index. */

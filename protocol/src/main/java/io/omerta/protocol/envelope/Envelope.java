@@ -47,4 +47,9 @@ public record Envelope(Header header, Signature signature, ByteString body) impl
     public String recipientRole() {
         return header.recipientRole();
     }
+
+    @Override
+    public String senderRole() {
+        return header.senderRole();
+    }
 }

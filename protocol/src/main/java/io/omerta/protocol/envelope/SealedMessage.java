@@ -64,6 +64,11 @@ public final class SealedMessage implements Parcel, Mail {
     }
 
     @Override
+    public String senderRole() {
+        return form.message.sender();
+    }
+
+    @Override
     public Hash session() {
         return session;
     }

@@ -31,7 +31,7 @@ public record Probe(ByteString prefix, Kind kind, List<Mark> marks) {
     }
 
     /** The whole set. */
-    static final ByteString ROOT = ByteString.of(new byte[0]);
+    static final ByteString ROOT = ByteString.EMPTY;
 
     public static final RecordCodec<Probe> CODEC = new RecordCodec<>(
             new TypeDescriptor.StructOf(
@@ -92,9 +92,12 @@ public record Probe(ByteString prefix, Kind kind, List<Mark> marks) {
 
     /** Marks one after the other. */
     public static ByteString join(Collection<Mark> marks) {
+        if (marks.isEmpty()) {
+            return ByteString.EMPTY;
+        }
         ByteBuffer joined = ByteBuffer.allocate(marks.size() * Mark.BYTES);
         marks.forEach(mark -> mark.write(joined));
-        return ByteString.of(joined.array());
+        return ByteString.ofOwned(joined.array());
     }
 
     /** @throws IllegalArgumentException if there is part of a mark */
@@ -112,7 +115,7 @@ public record Probe(ByteString prefix, Kind kind, List<Mark> marks) {
     }
 
     private Struct toStruct() {
-        return Struct.of(CODEC.type().shape(), prefix, new Value.EnumMember(kind.name()), join(marks));
+        return Struct.ofOwned(CODEC.type().shape(), prefix, new Value.EnumMember(kind.name()), join(marks));
     }
 
     private static Probe read(List<Value> values) {

@@ -47,6 +47,9 @@ public final class SetComparison {
      * @param asked marks that the neighbour wants
      */
     public Step answer(List<Probe> received, Collection<Mark> asked, int probesMax, int wantedMax, int surplusMax) {
+        if (asked.isEmpty() && received.size() == 1 && agrees(received.get(0))) {
+            return new Step(List.of(), List.of(), List.of());
+        }
         List<ByteString> different = new ArrayList<>();
         TreeSet<Mark> wanted = new TreeSet<>();
         TreeSet<Mark> surplus = new TreeSet<>(asked);
@@ -65,6 +68,12 @@ public final class SetComparison {
         List<Probe> probes = new ArrayList<>();
         some(different, probesMax).forEach(prefix -> probes.add(Probe.description(tree, prefix)));
         return new Step(probes, some(List.copyOf(wanted), wantedMax), some(List.copyOf(surplus), surplusMax));
+    }
+
+    private boolean agrees(Probe probe) {
+        return probe.kind() == Probe.Kind.SUMMARY
+                && tree.summary(probe.prefix().toByteArray())
+                        .equals(probe.marks().get(0));
     }
 
     private void compare(ByteString prefix, Mark theirs, List<ByteString> different) {

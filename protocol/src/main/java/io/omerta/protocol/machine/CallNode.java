@@ -15,6 +15,22 @@ abstract class CallNode extends Node {
         this.arguments = arguments;
     }
 
+    final Value[] values(Frame frame) {
+        Value[] values = new Value[arguments.length];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = arguments[i].value(frame);
+        }
+        return values;
+    }
+
+    /** Writes a call of an object's method {@code call} with the frame and the values. */
+    final void writeCall(Code code, Object callee) {
+        code.constant(callee)
+                .frame()
+                .array(arguments.length, i -> code.value(arguments[i]))
+                .call(callee.getClass(), "call");
+    }
+
     static final class Declared extends CallNode {
         private final FunctionBody function;
 
@@ -25,16 +41,16 @@ abstract class CallNode extends Node {
 
         @Override
         Value value(Frame frame) {
-            Value[] locals = function.newLocals();
-            for (int i = 0; i < arguments.length; i++) {
-                locals[i] = arguments[i].value(frame);
-            }
-            return function.call(frame, locals);
+            return function.call(frame, values(frame));
         }
 
         @Override
         void writeValue(Code code) {
-            code.function(function.generated(), arguments);
+            if (function.isCostly) {
+                writeCall(code, function);
+            } else {
+                code.function(function.generated(), arguments);
+            }
         }
     }
 
@@ -51,19 +67,12 @@ abstract class CallNode extends Node {
 
         @Override
         Value value(Frame frame) {
-            Value[] values = new Value[arguments.length];
-            for (int i = 0; i < values.length; i++) {
-                values[i] = arguments[i].value(frame);
-            }
-            return call(frame, values);
+            return call(frame, values(frame));
         }
 
         @Override
         void writeValue(Code code) {
-            code.constant(this)
-                    .frame()
-                    .array(arguments.length, i -> code.value(arguments[i]))
-                    .call(Native.class, "call");
+            writeCall(code, this);
         }
 
         Value call(Frame frame, Value[] values) {

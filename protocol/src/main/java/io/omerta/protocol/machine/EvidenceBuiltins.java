@@ -60,7 +60,10 @@ final class EvidenceBuiltins {
 
         Value of(Node at, Frame frame, Value body, Value signer) {
             try {
-                return TruthNode.boxed(frame.surroundings.isSigned(signed, (Struct) body, (PeerId) signer));
+                return TruthNode.boxed(frame.surroundings.verify(
+                        (PeerId) signer,
+                        frame.surroundings.hash(SignedBody.DOMAIN, signed.content((Struct) body)),
+                        signed.signature((Struct) body)));
             } catch (UnanswerableException refusal) {
                 throw AnswerType.unanswerable(at, refusal);
             }

@@ -18,6 +18,10 @@ final class Frame {
 
     Surroundings surroundings;
 
+    /** Null if every call is computed. */
+    @Nullable
+    KnownResults results;
+
     /** Instances by place of the actor, in properties; else empty. */
     private final List<Value> instances;
 
@@ -136,6 +140,17 @@ final class Frame {
     /** A macro-step begins: its work is counted from 0. */
     void beginWork() {
         work = 0;
+    }
+
+    int workDone() {
+        return work;
+    }
+
+    /** Counts work that was done earlier, unless it is too much; whether it did. */
+    boolean hasWorked(int units) {
+        boolean fits = units <= WORK_MAX - work;
+        work += fits ? units : 0;
+        return fits;
     }
 
     /** Counts one unit of work. */

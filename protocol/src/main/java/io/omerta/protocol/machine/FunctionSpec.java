@@ -22,12 +22,11 @@ public final class FunctionSpec {
      * @throws IllegalArgumentException if it gives nothing for them: a division by zero, too much work
      */
     public Value call(List<Value> arguments, Hasher hasher, Verifier verifier) {
-        Value[] locals = body.newLocals();
-        for (int i = 0; i < arguments.size(); i++) {
-            locals[i] = arguments.get(i);
-        }
+
         try {
-            return body.call(new Frame(new Evidence(hasher, verifier), new Value[0], new Value[0], List.of()), locals);
+            return body.call(
+                    new Frame(new Evidence(hasher, verifier), new Value[0], new Value[0], List.of()),
+                    arguments.toArray(Value[]::new));
         } catch (EvaluationFault evaluation) {
             throw new IllegalArgumentException(evaluation.fault().toString(), evaluation);
         }

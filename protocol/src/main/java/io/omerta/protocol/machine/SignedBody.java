@@ -3,7 +3,6 @@ package io.omerta.protocol.machine;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
@@ -48,7 +47,14 @@ public final class SignedBody {
 
     /** Whether a payload of the message's type has the signature of a peer. */
     public boolean isSignedBy(PeerId signer, Struct body, Hasher hasher, Verifier verifier) {
-        Hash hash = hasher.hash(DOMAIN, body.beginning(unsigned));
-        return verifier.verify(signer, hash, (Signature) body.get(place));
+        return verifier.verify(signer, hasher.hash(DOMAIN, content(body)), signature(body));
+    }
+
+    Struct content(Struct body) {
+        return body.beginning(unsigned);
+    }
+
+    Signature signature(Struct body) {
+        return (Signature) body.get(place);
     }
 }

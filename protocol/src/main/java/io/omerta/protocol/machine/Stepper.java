@@ -35,6 +35,7 @@ public final class Stepper {
     }
 
     private final Execution execution;
+    private final @Nullable KnownResults results;
 
     private MachineSpec machine;
     private Frame frame;
@@ -45,6 +46,12 @@ public final class Stepper {
     private Configuration.Waiting[] waiting;
 
     public Stepper(Execution execution) {
+        this(execution, null);
+    }
+
+    /** @param results of surroundings that hash and verify like all that this stepper is given, or null */
+    public Stepper(Execution execution, @Nullable KnownResults results) {
+        this.results = results;
         this.execution = execution;
     }
 
@@ -52,6 +59,7 @@ public final class Stepper {
     public Outcome step(MachineSpec of, Configuration from, MachineInput input, Surroundings surroundings) {
         if (frame == null) {
             frame = new Frame(execution, surroundings, from.store, new Value[of.locals], List.of());
+            frame.results = results;
         }
         frame.begin(surroundings, from, of.locals);
         machine = of;

@@ -7,7 +7,6 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
-import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import java.util.List;
 
@@ -38,11 +37,6 @@ public interface Surroundings {
     Signature sign(Hash hash);
 
     boolean verify(PeerId signer, Hash hash, Signature signature);
-
-    /** Whether the payload of a signed message bears the signature of a peer; a host may know it from earlier. */
-    default boolean isSigned(SignedBody form, Struct body, PeerId signer) {
-        return form.isSignedBy(signer, body, this::hash, this::verify);
-    }
 
     /**
      * The answer of a builtin that asks for a chain or for what is known of a peer: {@code READ} and {@code CHAIN_...}.

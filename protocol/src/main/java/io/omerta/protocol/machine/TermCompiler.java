@@ -1,5 +1,6 @@
 package io.omerta.protocol.machine;
 
+import io.omerta.protocol.language.model.Builtin;
 import io.omerta.protocol.language.model.FunctionModel;
 import io.omerta.protocol.language.model.RecordModel;
 import io.omerta.protocol.language.model.StatementModel;
@@ -28,6 +29,9 @@ final class TermCompiler {
 
     private int depth;
     private int deepest;
+
+    /** Of what was compiled so far, see {@link FunctionBody#isCostly}. */
+    private boolean isCostly;
 
     /**
      * @param parameters values of the transaction's parameters by name
@@ -136,12 +140,16 @@ final class TermCompiler {
             FunctionBody function = function(call.function());
             deepest = Math.max(deepest, depth + function.height);
             requireHeight(deepest, call.function());
+            isCostly |= function.isCostly;
             return new CallNode.Declared(function, compileAll(call.arguments()), call.span());
         }
         if (term instanceof Term.CallNative call) {
             return new CallNode.Native(call.function(), compileAll(call.arguments()), call.span());
         }
         Term.CallBuiltin call = (Term.CallBuiltin) term;
+        isCostly |= call.builtin() == Builtin.VERIFY
+                || call.builtin() == Builtin.SIGNED_BY
+                || call.builtin() == Builtin.SEEDED_SAMPLE;
         return new BuiltinNode(
                 call.builtin(), Builtins.computation(call), compileAll(call.arguments()), call.type(), call.span());
     }
@@ -194,7 +202,7 @@ final class TermCompiler {
         inner.above = above + depth;
         inner.functions.putAll(functions);
         Instruction[] body = inner.instructions(model.body());
-        FunctionBody function = new FunctionBody(model, body, inner.deepest);
+        FunctionBody function = new FunctionBody(model, body, inner.deepest, inner.isCostly);
         functions.putAll(inner.functions);
         functions.put(model.name(), function);
         return function;

@@ -74,8 +74,7 @@ final class Checkups {
             return List.of();
         }
 
-        return money
-                .question()
+        return money.question()
                 .map(question -> begin(
                         ShippedTransactions.WORDS,
                         "Requester",
@@ -84,8 +83,8 @@ final class Checkups {
                         ValueList.of(question.witnesses()),
                         ValueList.of(question.locks()),
                         ValueList.of(question.accounts())))
-                .stream()
-                .toList();
+                .map(List::of)
+                .orElse(List.of());
     }
 
     private SessionCommand begin(

@@ -2,6 +2,7 @@ package io.omerta.protocol.peer;
 
 import io.omerta.protocol.chain.ChainSegment;
 import io.omerta.protocol.envelope.Envelope;
+import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.host.Parcel;
 import java.util.Arrays;
 import java.util.List;
@@ -52,6 +53,12 @@ public record Frame(Kind kind, Parcel content) {
     public static @Nullable Envelope envelope(byte[] bytes) {
         Frame frame = parse(bytes);
         return frame == null || frame.kind() != Kind.SESSION ? null : Envelope.parse(frame.payload());
+    }
+
+    /** Like {@link #envelope}, for who needs no more than where the message belongs. */
+    public static @Nullable Mail mail(Parcel parcel) {
+        Frame frame = of(parcel);
+        return frame == null || frame.kind() != Kind.SESSION ? null : Mail.in(frame.content());
     }
 
     /** The frame that carries an envelope. */

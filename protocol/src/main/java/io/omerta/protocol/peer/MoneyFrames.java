@@ -1,5 +1,6 @@
 package io.omerta.protocol.peer;
 
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.node.StatementMessages;
 import io.omerta.protocol.wire.Struct;
 import java.util.List;
@@ -14,8 +15,8 @@ public final class MoneyFrames {
     }
 
     /** Whether a message is about money: whoever sends such is a neighbour. */
-    public static boolean isMoney(byte[] payload) {
-        Frame frame = Frame.parse(payload);
+    public static boolean isMoney(Parcel payload) {
+        Frame frame = Frame.of(payload);
         return frame != null && frame.kind() == Frame.Kind.MONEY;
     }
 }

@@ -1,5 +1,6 @@
 package io.omerta.protocol.peer;
 
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.node.MoneyEffects;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.wire.PeerId;
@@ -12,7 +13,7 @@ final class MoneyPart {
     interface Surroundings {
         long nowMillis();
 
-        void send(PeerId to, Frame.Kind kind, byte[] payload);
+        void send(PeerId to, Frame.Kind kind, Parcel payload);
 
         void append(PeerJournal.Part part, byte[] entry);
 
@@ -51,7 +52,7 @@ final class MoneyPart {
         node.leave(neighbour);
     }
 
-    void receive(PeerId from, byte[] payload, long nowMillis) {
+    void receive(PeerId from, Parcel payload, long nowMillis) {
         if (silent.remove(from) != null) {
             observer.knowsVersion1Alone(from, false);
         }
@@ -66,7 +67,7 @@ final class MoneyPart {
     void begin(long nowMillis, Surroundings peer) {
         node.writeTo(new MoneyEffects() {
             @Override
-            public void send(PeerId to, byte[] payload) {
+            public void send(PeerId to, Parcel payload) {
                 peer.send(to, Frame.Kind.MONEY, payload);
             }
 

@@ -12,6 +12,7 @@ import io.omerta.protocol.health.BeaconPort;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
@@ -283,7 +284,7 @@ public final class Peer implements Machine {
     }
 
     private void receive(Input.MessageReceived message, PeerTurn turn) {
-        Frame frame = Frame.of(message.parcel());
+        Frame frame = Frame.of(parts.sessionSetup.programs().received(message.parcel()));
         if (frame == null) {
             observer.refused(PeerRefusal.NO_FRAME, message.payload().length + " bytes");
             return;
@@ -303,7 +304,7 @@ public final class Peer implements Machine {
         }
         switch (frame.kind()) {
             case CHAIN_REQUEST -> parts.exchange.receiveRequest(from.get(), frame.payload(), turn.nowMillis(), turn);
-            case MONEY -> receiveMoney(from.get(), frame.payload(), turn);
+            case MONEY -> receiveMoney(from.get(), frame.content(), turn);
             case CHAIN_PAGE -> parts.exchange.receivePage(from.get(), frame.payload(), turn.nowMillis(), turn);
             case NEW_BLOCKS -> receiveNewBlocks(from.get(), frame.payload(), turn);
             default -> parts.gossip.on(turn.nowMillis(), new GossipInput.Received(from.get(), frame.payload()), turn);
@@ -318,7 +319,7 @@ public final class Peer implements Machine {
         }
     }
 
-    private void receiveMoney(PeerId from, byte[] payload, PeerTurn turn) {
+    private void receiveMoney(PeerId from, Parcel payload, PeerTurn turn) {
         if (parts.money == null) {
             observer.refused(PeerRefusal.NO_FRAME, "money of version 2");
         } else {

@@ -62,6 +62,9 @@ final class PeerParts {
 
     final Checkups checkups;
 
+    /** Up to where {@link #incomes} has seen the own chain. */
+    long observedHeight = -1;
+
     PeerParts(Peer.Setup setup, PeerObserver observer, UnaryOperator<NativeLibrary> senses, Programs programs) {
         NodeIdentity identity = setup.identity();
         PeerLimits limits = setup.limits();

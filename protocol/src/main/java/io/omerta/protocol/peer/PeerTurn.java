@@ -14,6 +14,7 @@ import io.omerta.protocol.gossip.GossipRefusal;
 import io.omerta.protocol.gossip.ItemType;
 import io.omerta.protocol.gossip.LockItem;
 import io.omerta.protocol.host.Effects;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayDeque;
@@ -26,7 +27,7 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
     final long nowNanos;
     private final PeerParts peer;
     private final Effects host;
-    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>(0);
 
     PeerTurn(PeerParts peer, long nowNanos, Effects host) {
         this.peer = peer;
@@ -35,14 +36,17 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
     }
 
     void settle() {
-        do {
+        while (!waiting.isEmpty() || peer.results.hasFound() || peer.evidence.hasConflicts()) {
             peer.results.takeFound().forEach(item -> publish(item));
             peer.evidence.takeConflicts().forEach(this::publish);
             for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
                 next.run();
             }
-        } while (peer.results.hasFound() || peer.evidence.hasConflicts());
-        peer.incomes.observe(ownChain());
+        }
+        if (peer.observedHeight != ownChain().height()) {
+            peer.observedHeight = ownChain().height();
+            peer.incomes.observe(ownChain());
+        }
     }
 
     Effects ofSessions() {
@@ -61,7 +65,7 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
 
     @Override
     public void append(PeerJournal.Part part, byte[] entry) {
-        host.append(part.entry(entry));
+        host.append(part.entry(new Parcel.Bytes(entry)));
     }
 
     @Override
@@ -71,6 +75,11 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
 
     @Override
     public void send(PeerId to, Frame.Kind kind, byte[] payload) {
+        send(to, kind, new Parcel.Bytes(payload));
+    }
+
+    @Override
+    public void send(PeerId to, Frame.Kind kind, Parcel payload) {
         OptionalInt address = peer.setup.addresses().address(to);
         if (address.isPresent()) {
             host.send(address.getAsInt(), kind.frame(payload));

@@ -46,9 +46,7 @@ final class ResultWatch implements SessionObserver {
 
     /** What was found since this was asked last, each once; not verified. */
     List<GossipItem> takeFound() {
-        if (found.isEmpty()) {
-            return List.of();
-        }
+
         List<GossipItem> taken = found.stream().distinct().toList();
         found.clear();
         return taken;

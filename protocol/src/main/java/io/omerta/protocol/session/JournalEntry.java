@@ -25,14 +25,12 @@ record JournalEntry(long nowNanos, Input input, List<Value> answers) implements 
     private static final StructShape TIMER = StructShape.of("TIMER", "now", "answers", "timer");
     private static final StructShape COMMAND = StructShape.of("COMMAND", "now", "answers", "name", "argument");
 
-    private static final ByteString NO_BYTES = ByteString.of(new byte[0]);
-
     @Override
     public int length() {
-        int without = toStruct(NO_BYTES).encodedBytes();
+        int without = toStruct(ByteString.EMPTY).encodedBytes();
         return input instanceof Input.MessageReceived message
                 ? without
-                        - NO_BYTES.encodedBytes()
+                        - ByteString.EMPTY.encodedBytes()
                         + ByteString.encodedBytes(message.parcel().length())
                 : without;
     }
@@ -40,7 +38,9 @@ record JournalEntry(long nowNanos, Input input, List<Value> answers) implements 
     @Override
     public byte[] bytes() {
         return CanonicalEncoder.encode(toStruct(
-                input instanceof Input.MessageReceived message ? ByteString.ofOwned(message.payload()) : NO_BYTES));
+                input instanceof Input.MessageReceived message
+                        ? ByteString.ofOwned(message.payload())
+                        : ByteString.EMPTY));
     }
 
     private Struct toStruct(ByteString payload) {

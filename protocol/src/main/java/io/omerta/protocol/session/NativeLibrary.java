@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The native functions of a node, by library and name. Immutable. */
 public final class NativeLibrary {
@@ -17,24 +18,25 @@ public final class NativeLibrary {
         Value call(NativeCall at, List<Value> arguments);
     }
 
-    private record Name(String library, String function) {}
+    private record Entry(String library, String name, Function function, @Nullable Entry older) {}
 
-    private final Map<Name, Function> functions;
+    private final @Nullable Entry newest;
 
-    private NativeLibrary(Map<Name, Function> functions) {
-        this.functions = functions;
+    /** The newest entry of each name; made at the first call, as most libraries are only a step on the way to another. */
+    private volatile @Nullable Map<String, Entry> byName;
+
+    private NativeLibrary(@Nullable Entry newest) {
+        this.newest = newest;
     }
 
     /** A library without functions. */
     public static NativeLibrary empty() {
-        return new NativeLibrary(new LinkedHashMap<>());
+        return new NativeLibrary(null);
     }
 
     /** This library with one more function, or another one in place of it. */
     public NativeLibrary with(String library, String name, Function function) {
-        Map<Name, Function> more = new LinkedHashMap<>(functions);
-        more.put(new Name(library, name), function);
-        return new NativeLibrary(more);
+        return new NativeLibrary(new Entry(library, name, function, newest));
     }
 
     /**
@@ -43,7 +45,7 @@ public final class NativeLibrary {
      * @throws IllegalArgumentException if there is none
      */
     public NativeLibrary changed(String library, String name, UnaryOperator<Function> change) {
-        Function function = functions.get(new Name(library, name));
+        Function function = find(newest, library, name);
         if (function == null) {
             throw new IllegalArgumentException("there is no function " + library + "." + name + " to change");
         }
@@ -51,10 +53,31 @@ public final class NativeLibrary {
     }
 
     Value call(NativeModel model, NativeCall at, List<Value> arguments) {
-        Function function = functions.get(new Name(model.library(), model.name()));
+        Function function = find(byName().get(model.name()), model.library(), model.name());
         if (function == null) {
             throw new UnanswerableException("this node has no function " + model.library() + "." + model.name());
         }
         return function.call(at, arguments);
+    }
+
+    private static @Nullable Function find(@Nullable Entry from, String library, String name) {
+        for (Entry entry = from; entry != null; entry = entry.older) {
+            if (entry.name.equals(name) && entry.library.equals(library)) {
+                return entry.function;
+            }
+        }
+        return null;
+    }
+
+    private Map<String, Entry> byName() {
+        Map<String, Entry> index = byName;
+        if (index == null) {
+            index = new LinkedHashMap<>();
+            for (Entry entry = newest; entry != null; entry = entry.older) {
+                index.putIfAbsent(entry.name, entry);
+            }
+            byName = index;
+        }
+        return index;
     }
 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -41,7 +42,7 @@ public final class OwnChain {
         for (long height = chain.firstHeight(); height <= chain.height(); height++) {
             Block block = chain.blockAt(height);
             if (block != null) {
-                index(block, block.header(hasher).hash(hasher));
+                index(block, Objects.requireNonNull(chain.hashAt(height)));
             }
         }
     }

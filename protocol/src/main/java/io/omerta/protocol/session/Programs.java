@@ -4,11 +4,9 @@ import io.omerta.protocol.account.ChainStates;
 import io.omerta.protocol.account.ChainTrust;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
-import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.envelope.EnvelopeWriter;
-import io.omerta.protocol.envelope.Mail;
-import io.omerta.protocol.envelope.SealedMessage;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.machine.KnownResults;
 import io.omerta.protocol.machine.TransactionSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,12 +27,14 @@ public final class Programs {
     private final Map<String, Program> programs = new LinkedHashMap<>();
     private final SegmentReader segments;
     private final EnvelopeWriter writer;
+    private final KnownResults results;
     private final int segmentsMax;
     private Engine engine = Engine.FAST;
     private @Nullable Turn spare;
     private @Nullable ChainStates states;
 
-    private Programs(Hasher hasher, Verifier verifier, int segmentsMax) {
+    private Programs(Hasher hasher, Verifier verifier, int segmentsMax, int resultsMax) {
+        this.results = new KnownResults(resultsMax);
         this.segments = new SegmentReader(hasher, verifier, segmentsMax);
         this.writer = new EnvelopeWriter(hasher);
         this.segmentsMax = segmentsMax;
@@ -43,11 +43,11 @@ public final class Programs {
     /**
      * @param transactions each id once
      * @param segmentsMax chains that are remembered, at least 1
-     * @param messagesMax payloads that nodes which share this remember of those that came as bytes, a power of two
+     * @param messagesMax payloads that nodes which share this remember of those that came as bytes, and as many results of functions, a power of two
      */
     public static Programs of(
             List<TransactionSpec> transactions, Hasher hasher, Verifier verifier, int segmentsMax, int messagesMax) {
-        Programs made = new Programs(hasher, verifier, segmentsMax);
+        Programs made = new Programs(hasher, verifier, segmentsMax, messagesMax);
         for (TransactionSpec transaction : transactions) {
             Program program = new Program(transaction, hasher, verifier, messagesMax);
             made.programs.put(program.id, program);
@@ -84,17 +84,14 @@ public final class Programs {
         return engine;
     }
 
-    /** What a parcel holds, or null if it is no envelope. */
-    @Nullable
-    Mail open(Parcel parcel) {
-        return engine != Engine.REFERENCE && parcel instanceof SealedMessage sealed
-                ? sealed
-                : Envelope.parse(parcel.bytes());
+    /** A parcel as the engine takes it: the reference takes nothing but its bytes. */
+    public Parcel received(Parcel parcel) {
+        return engine == Engine.REFERENCE ? new Parcel.Bytes(parcel.bytes()) : parcel;
     }
 
     /** A turn that nobody else has until it is given back. */
     Turn borrowTurn() {
-        Turn turn = spare == null ? new Turn(engine.execution()) : spare;
+        Turn turn = spare == null ? new Turn(engine.execution(), engine == Engine.FAST ? results : null) : spare;
         spare = null;
         return turn;
     }

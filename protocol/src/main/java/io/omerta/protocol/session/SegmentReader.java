@@ -12,6 +12,7 @@ import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,11 +29,17 @@ public final class SegmentReader {
     /** Encodings of segments from the first block on, by the hash of the last. */
     private final Map<Hash, ByteString> written;
 
+    private record Longest(int blocks, Hash last, ByteString bytes) {}
+
+    /** Of each owner the longest of them: the next one has the same blocks first. */
+    private final Map<PeerId, Longest> longest;
+
     /** @param rememberedMax at least 1 */
     public SegmentReader(Hasher hasher, Verifier verifier, int rememberedMax) {
         this.verifier = new SegmentVerifier(hasher, verifier);
         this.known = new RecentlyUsed<>(rememberedMax);
         this.written = new RecentlyUsed<>(rememberedMax);
+        this.longest = new RecentlyUsed<>(rememberedMax);
     }
 
     /** The segment, if all of it is right. */
@@ -47,10 +54,23 @@ public final class SegmentReader {
 
     /** The encoding of a segment, which need not be verified again where this reader is shared. */
     ByteString write(VerifiedSegment segment) {
-        ByteString bytes = write(segment.segment(), segment.checkpoint().hash());
-        if (segment.blocks().get(0).height() == 0) {
-            known.putIfAbsent(bytes, Optional.of(segment));
+        Hash last = segment.checkpoint().hash();
+        int blocks = segment.blocks().size();
+        if (segment.head().height() >= blocks) {
+            return write(segment.segment(), last);
         }
+        Longest earlier = longest.get(segment.owner());
+        boolean isLonger = earlier == null || earlier.blocks < blocks;
+        ByteString bytes =
+                earlier != null && isLonger && segment.hash(earlier.blocks - 1).equals(earlier.last)
+                        ? written.computeIfAbsent(
+                                last,
+                                hash -> ChainSegment.encodeLonger(earlier.bytes, earlier.blocks, segment.blocks()))
+                        : write(segment.segment(), last);
+        if (isLonger) {
+            longest.put(segment.owner(), new Longest(blocks, last, bytes));
+        }
+        known.putIfAbsent(bytes, Optional.of(segment));
         return bytes;
     }
 
@@ -78,7 +98,7 @@ public final class SegmentReader {
     }
 
     public static Optional<List<Block>> upTo(VerifiedSegment segment, Hash hash) {
-        for (int i = 0; i < segment.blocks().size(); i++) {
+        for (int i = segment.blocks().size() - 1; i >= 0; i--) {
             if (segment.hash(i).equals(hash)) {
                 return Optional.of(segment.blocks().subList(0, i + 1));
             }

@@ -198,7 +198,7 @@ public final class SessionHost implements Machine {
             observer.refused(SessionRefusal.TOO_LARGE, parcel.length() + " bytes");
             return;
         }
-        Mail mail = programs.open(parcel);
+        Mail mail = Mail.in(programs.received(parcel));
         if (mail == null) {
             observer.refused(Refusal.MALFORMED, "");
             return;

@@ -3,6 +3,7 @@ package io.omerta.protocol.session;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.Execution;
+import io.omerta.protocol.machine.KnownResults;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.Referee;
 import io.omerta.protocol.machine.Stepper;
@@ -48,9 +49,9 @@ final class Turn {
     /** The bodies of the blocks that were appended, in order. */
     final List<Struct> appended = new ArrayList<>(0);
 
-    Turn(Execution execution) {
-        this.stepper = new Stepper(execution);
-        this.referee = new Referee(stepper);
+    Turn(Execution execution, @Nullable KnownResults results) {
+        this.stepper = new Stepper(execution, results);
+        this.referee = new Referee(new Stepper(execution));
     }
 
     Turn begin(long timeNanos, Answers given) {

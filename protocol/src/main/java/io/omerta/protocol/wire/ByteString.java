@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Bytes of any length. */
 public final class ByteString extends Octets {
+    public static final ByteString EMPTY = new ByteString(new byte[0]);
+
     /** From here on it pays to remember {@link #lanes}: such strings are chains, which go into many messages. */
     static final int LONG_BYTES = 1024;
 

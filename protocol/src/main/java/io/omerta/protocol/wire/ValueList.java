@@ -30,7 +30,7 @@ public final class ValueList implements Value {
 
     /** @throws IllegalArgumentException if the list would exceed {@link Limits} */
     public static ValueList of(List<? extends Value> elements) {
-        return new ValueList(elements.toArray(Value[]::new));
+        return elements.isEmpty() ? EMPTY : new ValueList(elements.toArray(new Value[elements.size()]));
     }
 
     /** @throws IllegalArgumentException if the list would exceed {@link Limits} */

@@ -36,6 +36,6 @@ public record AskedNode(
                         identity.peerId(),
                         SessionObserver.none(),
                         Engine.FAST),
-                new Turn(Execution.ADAPTIVE).begin(nowNanos, Answers.live()));
+                new Turn(Execution.ADAPTIVE, null).begin(nowNanos, Answers.live()));
     }
 }

@@ -3,6 +3,7 @@ package io.omerta.protocol.transaction;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
@@ -264,7 +265,8 @@ final class MoneyPeer {
 
     private final class Gossip implements MoneyEffects {
         @Override
-        public void send(PeerId to, byte[] payload) {
+        public void send(PeerId to, Parcel parcel) {
+            byte[] payload = parcel.bytes();
             int recipient = harness.address(to).orElseThrow();
             harness.gossip(
                     new Packet(index, recipient, payload),

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every shipped scenario, scaled down, on both event lists and on the reference kernel. */
+/** Every shipped scenario, scaled down, on both event lists and on the reference kernel; sessions with another engine on each. */
 class ShippedScenariosTest {
     private static final int NODES = 60;
     private static final long MOST_EVENTS = 300_000;
@@ -63,12 +63,17 @@ class ShippedScenariosTest {
     }
 
     private static void assertKernelsAgree(Path file) {
-        for (Scenario scenario : alternatives(ScenarioLoader.load(file, scaling(file)))) {
+        List<String> scaling = scaling(file);
+        List<Scenario> fast = alternatives(ScenarioLoader.load(file, scaling));
+        List<Scenario> reference = runBy("reference", file, scaling, fast);
+        List<Scenario> compared = runBy("compared", file, scaling, fast);
+        for (int i = 0; i < fast.size(); i++) {
+            Scenario scenario = fast.get(i);
             assertTrue(
                     scenario.subject() instanceof Subject.Economy
                             || scenario.mesh().network().nodes().count() <= NODES,
                     () -> file + " cannot be scaled down: a variant sets network.nodes");
-            List<ReplicationFindings> expected = run(scenario, ReferenceKernel::new);
+            List<ReplicationFindings> expected = run(reference.get(i), ReferenceKernel::new);
             long events = expected.stream()
                     .mapToLong(findings -> findings.trace().events())
                     .sum();
@@ -77,11 +82,23 @@ class ShippedScenariosTest {
             assertTrue(events < MOST_EVENTS, () -> file + " is not small when scaled down: " + events + " events");
 
             for (QueueKind queue : QueueKind.values()) {
-                List<ReplicationFindings> actual = run(scenario, () -> new PrimitiveKernel(queue));
+                List<ReplicationFindings> actual =
+                        run(queue == QueueKind.HEAP ? compared.get(i) : scenario, () -> new PrimitiveKernel(queue));
                 assertEquals(traces(expected), traces(actual), queue.name());
                 assertEquals(observations(expected), observations(actual), queue.name());
             }
         }
+    }
+
+    private static List<Scenario> runBy(String engine, Path file, List<String> scaling, List<Scenario> usual) {
+        if (usual.stream()
+                .anyMatch(scenario -> scenario.subject() instanceof Subject.Economy
+                        || !(scenario.mesh().workload() instanceof SessionsSpec))) {
+            return usual;
+        }
+        List<String> settings = new ArrayList<>(scaling);
+        settings.add("workload.engine=" + engine);
+        return alternatives(ScenarioLoader.load(file, settings));
     }
 
     /** A study without a clock of its own may be a table: one event for its only round, and one for what it leaves behind. */

@@ -5,6 +5,7 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.SeededSampling;
 import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.gossip.TokenBucket;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
@@ -180,6 +181,11 @@ public final class MoneyNode {
 
     /** A neighbour has sent a message. */
     public void receive(PeerId from, byte[] payload, long nowMillis) {
+        receive(from, new Parcel.Bytes(payload), nowMillis);
+    }
+
+    /** Like the other one. */
+    public void receive(PeerId from, Parcel payload, long nowMillis) {
         at(nowMillis);
         TokenBucket rate = rates.get(from);
         if (rate == null || !rate.take(nowMillis)) {
@@ -193,6 +199,9 @@ public final class MoneyNode {
         }
         StatementMessage message = read.record();
         presence.heard(from, message.timeMillis() / 1000, nowSeconds);
+        if (message.isEmpty()) {
+            return;
+        }
         int before = held.marks().size();
         for (ByteString encoded : message.statements()) {
             if (!rate.take(nowMillis)) {
@@ -512,8 +521,12 @@ public final class MoneyNode {
     }
 
     private void send(PeerId to, StatementMessage message) {
+        send(to, StatementMessage.CODEC.parcel(message));
+    }
+
+    private void send(PeerId to, Parcel message) {
         if (effects != null) {
-            effects.send(to, StatementMessage.CODEC.encode(message));
+            effects.send(to, message);
         }
     }
 

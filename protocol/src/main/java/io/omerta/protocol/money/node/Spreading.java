@@ -3,6 +3,7 @@ package io.omerta.protocol.money.node;
 import io.omerta.protocol.crypto.SeededSampling;
 import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.gossip.SetComparison;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -33,6 +34,7 @@ final class Spreading {
     private final TreeMap<PeerId, Set<Mark>> neighbours = new TreeMap<>();
     private final Map<Mark, byte[]> news = bounded();
     private final Map<Mark, Long> asked = bounded();
+    private boolean mayHaveNews;
 
     Spreading(HeldStatements held, SeededSampling draws) {
         this.held = held;
@@ -65,7 +67,8 @@ final class Spreading {
 
     /** Whether something waits to be announced. */
     boolean hasNews() {
-        return neighbours.values().stream().anyMatch(waiting -> !waiting.isEmpty());
+        mayHaveNews = mayHaveNews && neighbours.values().stream().anyMatch(waiting -> !waiting.isEmpty());
+        return mayHaveNews;
     }
 
     /** A statement is new here. */
@@ -75,6 +78,7 @@ final class Spreading {
         for (Set<Mark> waiting : neighbours.values()) {
             if (waiting.size() < StatementMessage.MARKS_MAX) {
                 waiting.add(mark);
+                mayHaveNews = true;
             }
         }
     }
@@ -99,15 +103,16 @@ final class Spreading {
     }
 
     /** Says to all neighbours that this peer is there, and compares with one of them. */
-    void greet(long nowMillis, BiConsumer<PeerId, StatementMessage> send) {
+    void greet(long nowMillis, BiConsumer<PeerId, Parcel> send) {
         if (neighbours.isEmpty()) {
             return;
         }
-        List<PeerId> peers = List.copyOf(neighbours.keySet());
-        PeerId chosen = peers.get((int) draws.nextBelow(peers.size()));
-        StatementMessage greeting =
-                new StatementMessage(nowMillis, List.of(), List.of(), List.of(), List.of(), List.of());
-        peers.forEach(peer -> send.accept(peer, peer.equals(chosen) ? comparison(nowMillis) : greeting));
+        long untilChosen = draws.nextBelow(neighbours.size());
+        Parcel greeting = StatementMessage.CODEC.parcel(
+                new StatementMessage(nowMillis, List.of(), List.of(), List.of(), List.of(), List.of()));
+        for (PeerId peer : neighbours.keySet()) {
+            send.accept(peer, untilChosen-- == 0 ? StatementMessage.CODEC.parcel(comparison(nowMillis)) : greeting);
+        }
     }
 
     /** Asks all neighbours for locks, however old. */

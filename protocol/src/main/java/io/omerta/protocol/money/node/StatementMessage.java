@@ -61,12 +61,16 @@ record StatementMessage(
     }
 
     private Struct toStruct() {
-        return Struct.of(
+        Value[] probed = new Value[probes.size()];
+        for (int i = 0; i < probed.length; i++) {
+            probed[i] = Probe.CODEC.toStruct(probes.get(i));
+        }
+        return Struct.ofOwned(
                 CODEC.type().shape(),
                 new Value.Timestamp(timeMillis),
                 Probe.join(news),
                 Probe.join(wanted),
-                ValueList.of(probes.stream().map(Probe.CODEC::toStruct).toList()),
+                ValueList.ofOwned(probed),
                 Probe.join(missing),
                 ValueList.of(statements));
     }

@@ -4,6 +4,7 @@ import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.crypto.Verifier;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -163,7 +164,8 @@ final class MoneyMesh {
         }
 
         @Override
-        public void send(PeerId to, byte[] payload) {
+        public void send(PeerId to, Parcel parcel) {
+            byte[] payload = parcel.bytes();
             messages++;
             bytes += payload.length;
             Node other = nodes.get(places.get(to));

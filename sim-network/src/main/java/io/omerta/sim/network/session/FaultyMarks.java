@@ -3,6 +3,7 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.sim.stats.Observation;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,11 +38,14 @@ final class FaultyMarks {
 
     /** A machine of a faulty node took a step; a message to several peers counts once. */
     void count(Outcome outcome) {
-        outcome.effects().stream()
-                .filter(MachineEffect.Send.class::isInstance)
-                .map(effect -> ((MachineEffect.Send) effect).message().name())
-                .distinct()
-                .forEach(message -> steps.computeIfPresent(message, (name, count) -> count + 1));
+        List<String> counted = new ArrayList<>();
+        for (MachineEffect effect : outcome.effects()) {
+            if (effect instanceof MachineEffect.Send send
+                    && !counted.contains(send.message().name())) {
+                counted.add(send.message().name());
+                steps.computeIfPresent(send.message().name(), (name, count) -> count + 1);
+            }
+        }
     }
 
     List<Observation> observations() {

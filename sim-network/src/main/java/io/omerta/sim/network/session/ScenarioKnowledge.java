@@ -6,6 +6,8 @@ import io.omerta.protocol.chain.ChainSegment;
 import io.omerta.protocol.chain.PeerView;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -16,6 +18,7 @@ import java.util.OptionalLong;
  */
 final class ScenarioKnowledge implements PeerKnowledge {
     private final SessionPopulation population;
+    private final Map<PeerId, Optional<PeerView>> views = new LinkedHashMap<>();
 
     ScenarioKnowledge(SessionPopulation population) {
         this.population = population;
@@ -28,6 +31,10 @@ final class ScenarioKnowledge implements PeerKnowledge {
 
     @Override
     public Optional<PeerView> view(PeerId peer) {
+        return views.computeIfAbsent(peer, this::firstView);
+    }
+
+    private Optional<PeerView> firstView(PeerId peer) {
         return chain(peer)
                 .map(chain -> new PeerView(
                         chain.head().signedHeader(population.identities().hasher()),

@@ -3,8 +3,10 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.account.ChainTrust;
 import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.envelope.Envelope;
+import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.MachineFactory;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.Peer;
@@ -178,6 +180,11 @@ final class SessionNodes implements MachineFactory {
         @Override
         public @Nullable Envelope envelope(byte[] payload) {
             return whole == null ? Envelope.parse(payload) : Frame.envelope(payload);
+        }
+
+        @Override
+        public @Nullable Mail mail(Parcel payload) {
+            return whole == null ? Mail.in(payload) : Frame.mail(payload);
         }
 
         @Override

@@ -49,8 +49,8 @@ final class SessionPopulation {
     /** Chains that all nodes together remember: the witnesses of a session read the same two. */
     private static final int SEGMENTS_MAX = 4096;
 
-    /** Payloads that all nodes together remember of those that came as bytes. */
-    private static final int MESSAGES_MAX = 256;
+    /** Payloads that all nodes together remember of those that came as bytes, and as many results of functions. */
+    private static final int MESSAGES_MAX = 1024;
 
     private final SessionsSpec spec;
     private final Identities identities;
@@ -74,6 +74,7 @@ final class SessionPopulation {
     private final @Nullable SessionProtocol[] protocols;
     private final int[] inventedSessions;
     private final Map<Integer, Set<Integer>> namedProviders = new LinkedHashMap<>();
+    private final Map<Integer, List<Integer>> providersKnown = new LinkedHashMap<>();
     private final @Nullable Chain[] bases;
     private final @Nullable Chain[] chains;
     private final RandomStreams streams;
@@ -249,6 +250,10 @@ final class SessionPopulation {
 
     /** The providers that a consumer recorded before the run: some drawn, and those that a lock of it names. */
     List<Integer> providersOf(int consumer) {
+        return providersKnown.computeIfAbsent(consumer, this::drawnProviders);
+    }
+
+    private List<Integer> drawnProviders(int consumer) {
         Set<Integer> known = new LinkedHashSet<>(namedProviders.getOrDefault(consumer, new LinkedHashSet<>()));
         known.addAll(drawn(providers, consumer, spec.roles().providersKnown(), "sessions.providers-known"));
         return List.copyOf(known);

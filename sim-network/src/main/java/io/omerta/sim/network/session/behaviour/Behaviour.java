@@ -32,9 +32,9 @@ public enum Behaviour implements Conduct {
     /** Takes part in sessions, but passes nothing on of what it knows of others, and gives nobody its chain. */
     TACITURN_PEER(Hushed::new),
     /** As a consumer, keeps two chains, and locks the same funds on each. */
-    FORKING_CONSUMER(parts -> new Forked(parts.honest(), parts.honest(), parts::envelope, false)),
+    FORKING_CONSUMER(parts -> new Forked(parts.honest(), parts.honest(), parts::mail, false)),
     /** The same, and shows each half of the peers one of the two chains: selective gossip. */
-    TWO_HEADED_CONSUMER(parts -> new Forked(parts.honest(), parts.honest(), parts::envelope, true)),
+    TWO_HEADED_CONSUMER(parts -> new Forked(parts.honest(), parts.honest(), parts::mail, true)),
     /** As a consumer of version 2, signs no more receipts after some, and goes on to use the machine. */
     UNPAYING_CONSUMER(Unpaying::new),
     /** As a provider of version 2, says that its machine runs, and has none. */

@@ -1,9 +1,10 @@
 package io.omerta.sim.network.session.behaviour;
 
-import io.omerta.protocol.envelope.Envelope;
+import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.wire.Hash;
 import java.util.List;
@@ -20,7 +21,7 @@ final class Forked implements Machine {
     private final List<Machine> twins;
     private final Map<Hash, Integer> twinOfSession = new TreeMap<>();
 
-    private final Function<byte[], @Nullable Envelope> envelopes;
+    private final Function<Parcel, @Nullable Mail> envelopes;
 
     private final boolean discreet;
 
@@ -28,7 +29,7 @@ final class Forked implements Machine {
      * @param envelopes the envelope that a message carries, or null if it is not one of a session
      * @param discreet whether the first tells of itself only to peers of even number, and the second to the others
      */
-    Forked(Machine first, Machine second, Function<byte[], @Nullable Envelope> envelopes, boolean discreet) {
+    Forked(Machine first, Machine second, Function<Parcel, @Nullable Mail> envelopes, boolean discreet) {
         this.twins = List.of(first, second);
         this.envelopes = envelopes;
         this.discreet = discreet;
@@ -57,10 +58,8 @@ final class Forked implements Machine {
             return twin;
         }
         if (input instanceof Input.MessageReceived message) {
-            Envelope envelope = envelopes.apply(message.payload());
-            return envelope == null
-                    ? confidant(message.from())
-                    : twinOfSession.getOrDefault(envelope.header().session(), 0);
+            Mail envelope = envelopes.apply(message.parcel());
+            return envelope == null ? confidant(message.from()) : twinOfSession.getOrDefault(envelope.session(), 0);
         }
         return 0;
     }
@@ -75,7 +74,7 @@ final class Forked implements Machine {
         return discreet ? peer % 2 : 0;
     }
 
-    private boolean leaves(int twin, int to, byte[] payload) {
+    private boolean leaves(int twin, int to, Parcel payload) {
         return !discreet || confidant(to) == twin || envelopes.apply(payload) != null;
     }
 

@@ -3,6 +3,7 @@ package io.omerta.sim.network.session.behaviour;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.peer.MoneyFrames;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,12 +25,12 @@ final class Hushed implements Machine {
                 input,
                 new FilteredEffects(
                         effects,
-                        (to, payload) -> parts.envelope(payload) != null
+                        (to, payload) -> parts.mail(payload) != null
                                 || MoneyFrames.isMoney(payload) && passes(nowNanos, to, payload, effects)));
     }
 
     /** Lets a message pass that is not about money, and sends an empty one in place of one that is. */
-    static boolean passes(long nowNanos, int to, byte[] payload, Effects effects) {
+    static boolean passes(long nowNanos, int to, Parcel payload, Effects effects) {
         if (MoneyFrames.isMoney(payload)) {
             effects.send(to, MoneyFrames.telling(TimeUnit.NANOSECONDS.toMillis(nowNanos), List.of()));
             return false;

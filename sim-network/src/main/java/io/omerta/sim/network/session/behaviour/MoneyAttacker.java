@@ -100,7 +100,7 @@ final class MoneyAttacker implements Machine {
                 peer.on(nowNanos, new Input.TimerFired(TwinEffects.nameOf(fired.timer())), ofPeer);
             }
         } else {
-            if (input instanceof Input.MessageReceived message && MoneyFrames.isMoney(message.payload())) {
+            if (input instanceof Input.MessageReceived message && MoneyFrames.isMoney(message.parcel())) {
                 neighbours.add(message.from());
             }
             peer.on(nowNanos, input, ofPeer);

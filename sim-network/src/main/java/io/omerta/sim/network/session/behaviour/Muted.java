@@ -1,28 +1,28 @@
 package io.omerta.sim.network.session.behaviour;
 
-import io.omerta.protocol.envelope.Envelope;
-import io.omerta.protocol.envelope.Header;
+import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import java.util.function.Predicate;
 
 /** Does what another machine does, but for some of its messages, which are never sent. */
 final class Muted implements Machine {
     private final Machine machine;
-    private final Predicate<byte[]> unsent;
+    private final Predicate<Parcel> unsent;
 
-    /** @param unsent says of the bytes of a message whether it is never sent */
-    Muted(Machine machine, Predicate<byte[]> unsent) {
+    /** @param unsent says of a message whether it is never sent */
+    Muted(Machine machine, Predicate<Parcel> unsent) {
         this.machine = machine;
         this.unsent = unsent;
     }
 
     /** The machine of an honest node but for some messages of its sessions. */
-    static Muted of(NodeParts parts, Predicate<Header> unsent) {
+    static Muted of(NodeParts parts, Predicate<Mail> unsent) {
         return new Muted(parts.honest(), payload -> {
-            Envelope envelope = parts.envelope(payload);
-            return envelope != null && unsent.test(envelope.header());
+            Mail envelope = parts.mail(payload);
+            return envelope != null && unsent.test(envelope);
         });
     }
 

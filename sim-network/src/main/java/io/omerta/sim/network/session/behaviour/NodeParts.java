@@ -1,7 +1,9 @@
 package io.omerta.sim.network.session.behaviour;
 
 import io.omerta.protocol.envelope.Envelope;
+import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
@@ -65,6 +67,11 @@ public interface NodeParts {
     /** The envelope that a message of the node carries, or null if it is not one of a session. */
     @Nullable
     Envelope envelope(byte[] payload);
+
+    /** The same for who needs no more than where the message belongs. */
+    default @Nullable Mail mail(Parcel payload) {
+        return envelope(payload.bytes());
+    }
 
     /** The message that carries an envelope. */
     byte[] payload(byte[] envelope);

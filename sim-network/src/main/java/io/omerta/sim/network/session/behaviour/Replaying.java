@@ -3,6 +3,7 @@ package io.omerta.sim.network.session.behaviour;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -11,7 +12,7 @@ final class Replaying implements Machine {
     private static final int REMEMBERED = 64;
 
     private final Machine machine;
-    private final Deque<byte[]> sent = new ArrayDeque<>();
+    private final Deque<Parcel> sent = new ArrayDeque<>();
 
     Replaying(Machine machine) {
         this.machine = machine;
@@ -21,7 +22,7 @@ final class Replaying implements Machine {
     public void on(long nowNanos, Input input, Effects effects) {
         machine.on(nowNanos, input, new FilteredEffects(effects, (to, payload) -> {
             effects.send(to, payload);
-            byte[] oldest = sent.peek();
+            Parcel oldest = sent.peek();
             if (oldest != null) {
                 effects.send(to, oldest);
             }

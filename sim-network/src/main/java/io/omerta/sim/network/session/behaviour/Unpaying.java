@@ -1,6 +1,6 @@
 package io.omerta.sim.network.session.behaviour;
 
-import io.omerta.protocol.envelope.Envelope;
+import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
@@ -25,18 +25,18 @@ final class Unpaying implements Machine {
 
     @Override
     public void on(long nowNanos, Input input, Effects effects) {
-        honest.on(nowNanos, input, new FilteredEffects(effects, (to, payload) -> leaves(parts.envelope(payload))));
+        honest.on(nowNanos, input, new FilteredEffects(effects, (to, payload) -> leaves(parts.mail(payload))));
     }
 
-    private boolean leaves(@Nullable Envelope envelope) {
+    private boolean leaves(@Nullable Mail envelope) {
         if (envelope == null) {
             return true;
         }
-        Hash session = envelope.header().session();
+        Hash session = envelope.session();
         byte[] bytes = session.toByteArray();
         int most = ((bytes[0] & 0xff) << 8 | bytes[1] & 0xff) % MOST;
         boolean stopped = signed.getOrDefault(session, 0) > most;
-        return switch (envelope.header().message()) {
+        return switch (envelope.message()) {
             case "RECEIPT" -> signed.merge(session, 1, Integer::sum) <= most + 1;
             case "CLOSE", "STOP" -> !stopped;
             default -> true;

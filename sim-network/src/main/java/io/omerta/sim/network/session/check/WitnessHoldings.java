@@ -3,19 +3,20 @@ package io.omerta.sim.network.session.check;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * What the chains of witnesses say that they hold of others' funds, and what they charged by settlements: an account of its
  * own, apart from the nodes'.
  */
 final class WitnessHoldings {
-    private record Name(int node, PeerId consumer, Hash session) {}
+    private record Name(int node, PeerId consumer) {}
 
     /**
      * Funds held or charged.
@@ -30,8 +31,8 @@ final class WitnessHoldings {
         }
     }
 
-    private final Map<Name, Held> held = new LinkedHashMap<>();
-    private final Map<Integer, Map<PeerId, List<Name>>> byWitness = new LinkedHashMap<>();
+    /** By witness and consumer, then by session. */
+    private final Map<Name, Map<Hash, Held>> held = new LinkedHashMap<>();
 
     /** Sessions whose consumer's chain proves that a quorum has let go of the lock. */
     private final Set<Hash> released = new LinkedHashSet<>();
@@ -44,49 +45,43 @@ final class WitnessHoldings {
         if (session == null || !(block.block().body().get("consumer") instanceof PeerId consumer)) {
             return;
         }
-        Name name = new Name(block.node(), consumer, session);
+        Name name = new Name(block.node(), consumer);
         switch (block.block().type()) {
-            case "WITNESS_RESERVATION" -> reserve(name, block);
-            case "WITNESS_COMMITMENT" -> put(name, block, block.number("amount"), Long.MAX_VALUE, false);
+            case "WITNESS_RESERVATION" -> reserve(name, session, block);
+            case "WITNESS_COMMITMENT" -> put(name, session, block, block.number("amount"), Long.MAX_VALUE, false);
             case "SETTLEMENT_COMMITMENT" -> put(
-                    name, block, block.number("payment") + block.number("burn"), Long.MAX_VALUE, true);
-            case "RESERVATION_RELEASED" -> release(name);
+                    name, session, block, block.number("payment") + block.number("burn"), Long.MAX_VALUE, true);
+            case "RESERVATION_RELEASED" -> release(name, session);
             default -> {}
         }
     }
 
     /** A reservation beside a commitment is for a top-up: the larger counts, for as long as the commitment. */
-    private void reserve(Name name, SignedBlock block) {
-        Held before = held.get(name);
+    private void reserve(Name name, Hash session, SignedBlock block) {
+        Held before = of(name).get(session);
         long micros = block.number("amount");
         if (before != null && before.untilMillis() == Long.MAX_VALUE) {
-            put(name, block, Math.max(before.micros(), micros), Long.MAX_VALUE, false);
+            put(name, session, block, Math.max(before.micros(), micros), Long.MAX_VALUE, false);
         } else if (block.block().body().get("expires_at") instanceof Value.Timestamp until) {
-            put(name, block, micros, until.millis(), false);
+            put(name, session, block, micros, until.millis(), false);
         }
     }
 
-    private void release(Name name) {
-        Held before = held.get(name);
+    private void release(Name name, Hash session) {
+        Held before = of(name).get(session);
         if (before != null && !before.isCharged()) {
-            held.remove(name);
-            ofWitness(name.node(), name.consumer()).remove(name);
+            of(name).remove(session);
         }
     }
 
-    private void put(Name name, SignedBlock block, long micros, long untilMillis, boolean isCharged) {
-        Held before = held.get(name);
+    private void put(Name name, Hash session, SignedBlock block, long micros, long untilMillis, boolean isCharged) {
+        Held before = of(name).get(session);
         long since = before == null ? block.timeNanos() : before.sinceNanos();
-        held.put(name, new Held(name.node(), name.session(), micros, untilMillis, since, isCharged));
-        if (before == null) {
-            ofWitness(name.node(), name.consumer()).add(name);
-        }
+        of(name).put(session, new Held(name.node(), session, micros, untilMillis, since, isCharged));
     }
 
-    private List<Name> ofWitness(int node, PeerId consumer) {
-        return byWitness
-                .computeIfAbsent(node, witness -> new LinkedHashMap<>())
-                .computeIfAbsent(consumer, peer -> new ArrayList<>());
+    private Map<Hash, Held> of(Name name) {
+        return held.computeIfAbsent(name, any -> new TreeMap<>());
     }
 
     /**
@@ -95,9 +90,8 @@ final class WitnessHoldings {
      */
     long micros(int node, PeerId consumer, long nowMillis) {
         long micros = 0;
-        for (Name name : ofWitness(node, consumer)) {
-            Held each = held.get(name);
-            if (each != null && each.isLive(nowMillis) && (each.isCharged() || !released.contains(name.session()))) {
+        for (Held each : of(new Name(node, consumer)).values()) {
+            if (each.isLive(nowMillis) && (each.isCharged() || !released.contains(each.session()))) {
                 micros = Math.addExact(micros, each.micros());
             }
         }
@@ -106,6 +100,10 @@ final class WitnessHoldings {
 
     /** What is held and not charged. */
     List<Held> uncharged() {
-        return held.values().stream().filter(each -> !each.isCharged()).toList();
+        return held.values().stream()
+                .flatMap(sessions -> sessions.values().stream())
+                .filter(each -> !each.isCharged())
+                .sorted(Comparator.comparingLong(Held::sinceNanos))
+                .toList();
     }
 }

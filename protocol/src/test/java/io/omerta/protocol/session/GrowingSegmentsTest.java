@@ -1,0 +1,46 @@
+package io.omerta.protocol.session;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
+import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainSegment;
+import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.crypto.SimulatedHasher;
+import io.omerta.protocol.crypto.SimulatedIdentities;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.StructShape;
+import io.omerta.protocol.wire.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class GrowingSegmentsTest {
+    @Test
+    void aChainHasTheSameBytesWhateverOfItOrOfAForkWasWrittenBefore() {
+        SimulatedIdentities identities = new SimulatedIdentities(1);
+        Signer owner = identities.signer(0);
+        Hasher hasher = new SimulatedHasher();
+        SegmentReader reader = new SegmentReader(hasher, identities.verifier(), 4);
+        SplittableRandom random = new SplittableRandom(5);
+        List<Chain> chains = new ArrayList<>(List.of(Chain.begin(0, owner, hasher)));
+        // Beyond 127 and 255 blocks, where their number takes one more byte.
+        for (int i = 0; i < 300; i++) {
+            Chain chain =
+                    chains.get(i).append(Struct.of(StructShape.of("NOTE", "n"), new Value.Int(i)), i, owner, hasher);
+            chains.add(chain);
+            Chain shown =
+                    switch (random.nextInt(8)) {
+                        case 0 -> chains.get(random.nextInt(chains.size()));
+                        case 1 -> chains.get(i).append(Struct.of(StructShape.of("FORK")), i, owner, hasher);
+                        default -> chain;
+                    };
+            assertArrayEquals(
+                    ChainSegment.CODEC.encode(shown.page(0, shown.height())),
+                    reader.write(Objects.requireNonNull(shown.beginningUpTo(shown.height())))
+                            .toByteArray());
+        }
+    }
+}
