@@ -87,9 +87,11 @@ public final class PeerViews {
             PeerView view = new PeerView(seen, checkpoint, nowMillis, nowMillis, false);
             makeRoom(nowMillis);
             put(new Acquaintance(view, new TreeMap<>()), seen);
+            Contact contact = new Contact(nowMillis, checkpoint.owner());
+            byFirstContact.add(contact);
+            byLastContact.add(contact);
             return new Sighting.Advanced(view);
         }
-        remove(known);
         Optional<ForkEvidence> fork = contradiction(known, seen);
         boolean higher = checkpoint.height() > known.view().checkpoint().height();
         PeerView view = new PeerView(
@@ -98,6 +100,10 @@ public final class PeerViews {
                 known.view().firstContactMillis(),
                 Math.max(nowMillis, known.view().lastContactMillis()),
                 known.view().forked() || fork.isPresent());
+        if (view.lastContactMillis() != known.view().lastContactMillis()) {
+            byLastContact.remove(new Contact(known.view().lastContactMillis(), checkpoint.owner()));
+            byLastContact.add(new Contact(view.lastContactMillis(), checkpoint.owner()));
+        }
         put(new Acquaintance(view, known.headers()), seen);
         if (fork.isPresent()) {
             return new Sighting.Forked(fork.get(), view);
@@ -125,8 +131,6 @@ public final class PeerViews {
         }
         PeerId peer = acquaintance.view().checkpoint().owner();
         acquaintances.put(peer, acquaintance);
-        byFirstContact.add(new Contact(acquaintance.view().firstContactMillis(), peer));
-        byLastContact.add(new Contact(acquaintance.view().lastContactMillis(), peer));
     }
 
     private void remove(Acquaintance acquaintance) {

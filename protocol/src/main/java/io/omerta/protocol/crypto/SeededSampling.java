@@ -3,9 +3,9 @@ package io.omerta.protocol.crypto;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.ValueList;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
-import org.bouncycastle.crypto.digests.SHA256Digest;
 
 /**
  * Draws that whoever knows the seed can repeat, such as the choice of witnesses. The algorithm is part of the protocol, see
@@ -15,9 +15,9 @@ import org.bouncycastle.crypto.digests.SHA256Digest;
 public final class SeededSampling {
     private static final int WORDS_PER_BLOCK = Hash.BYTES / Long.BYTES;
 
-    private final SHA256Digest digest = new SHA256Digest();
+    private final MessageDigest digest = Sha256Hasher.newDigest();
     private final byte[] input = new byte[Hash.BYTES + Long.BYTES];
-    private final byte[] block = new byte[Hash.BYTES];
+    private byte[] block = new byte[Hash.BYTES];
     private long drawn;
 
     public SeededSampling(Hash seed) {
@@ -71,8 +71,7 @@ public final class SeededSampling {
         int inBlock = (int) (drawn % WORDS_PER_BLOCK);
         if (inBlock == 0) {
             ByteBuffer.wrap(input).putLong(Hash.BYTES, drawn / WORDS_PER_BLOCK);
-            digest.update(input, 0, input.length);
-            digest.doFinal(block, 0);
+            block = digest.digest(input);
         }
         drawn++;
         return ByteBuffer.wrap(block).getLong(inBlock * Long.BYTES);

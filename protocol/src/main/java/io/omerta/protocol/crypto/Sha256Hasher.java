@@ -14,11 +14,11 @@ public final class Sha256Hasher implements Hasher {
     private final CanonicalEncoder encoder = new CanonicalEncoder();
 
     /** The platform's, which uses the processor's instructions for it. */
-    private final MessageDigest digest;
+    private final MessageDigest digest = newDigest();
 
-    public Sha256Hasher() {
+    static MessageDigest newDigest() {
         try {
-            digest = MessageDigest.getInstance("SHA-256");
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java runtime has SHA-256", e);
         }

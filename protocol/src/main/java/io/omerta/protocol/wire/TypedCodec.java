@@ -17,9 +17,14 @@ public final class TypedCodec {
     public TypedCodec(String root, TypeDescriptor type) {
         this.root = root;
         this.type = type;
+        this.decoder = decoderOf(List.of(type));
+    }
+
+    /** A decoder that expects all structs within some types. */
+    public static CanonicalDecoder decoderOf(List<? extends TypeDescriptor> types) {
         List<StructShape> shapes = new ArrayList<>();
-        collectShapes(type, shapes);
-        this.decoder = new CanonicalDecoder(shapes);
+        types.forEach(type -> collectShapes(type, shapes));
+        return new CanonicalDecoder(shapes);
     }
 
     /** The first place where a value is not of the type, or null if it is. */

@@ -12,7 +12,6 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
-import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.TypedCodec;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -30,13 +29,13 @@ public final class StatementReader {
     /** By how much a total may be ahead of what the machine has run: what is paid ahead, and a minute until the next question. */
     private static final int METERED_AHEAD_SECONDS = 120;
 
-    private final StatementHashes hashes;
-    private final Verifier verifier;
-    private final CanonicalDecoder decoder = new CanonicalDecoder(
-            MoneyForms.STATEMENTS.stream().map(TypeDescriptor.StructOf::shape).toList());
-    private final List<TypedCodec> codecs = MoneyForms.STATEMENTS.stream()
+    private static final CanonicalDecoder DECODER = TypedCodec.decoderOf(MoneyForms.STATEMENTS);
+    private static final List<TypedCodec> CODECS = MoneyForms.STATEMENTS.stream()
             .map(form -> new TypedCodec(form.notation(), form))
             .toList();
+
+    private final StatementHashes hashes;
+    private final Verifier verifier;
 
     public StatementReader(Hasher hasher, Verifier verifier) {
         this.hashes = new StatementHashes(hasher);
@@ -46,9 +45,9 @@ public final class StatementReader {
     /** The struct that bytes are the encoding of, if it is a statement. Nothing in it is verified. */
     public Optional<Struct> parse(byte[] encoded) {
         if (encoded.length <= ENCODED_BYTES_MAX
-                && decoder.decode(encoded) instanceof Decoded.Accepted accepted
+                && DECODER.decode(encoded) instanceof Decoded.Accepted accepted
                 && accepted.value() instanceof Struct struct) {
-            for (TypedCodec codec : codecs) {
+            for (TypedCodec codec : CODECS) {
                 if (codec.check(struct) == null) {
                     return Optional.of(struct);
                 }

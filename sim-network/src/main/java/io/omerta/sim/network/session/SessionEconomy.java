@@ -100,11 +100,7 @@ public final class SessionEconomy {
 
     /** Credits that there are: what everybody was given, less what was burnt. */
     public double supply() {
-        long given = 0;
-        for (int node = 0; node < population.nodes(); node++) {
-            given += population.incomeMicros(population.peer(node));
-        }
-        return (given - burntMicros) / MICROS;
+        return (population.givenMicros() - burntMicros) / MICROS;
     }
 
     /** Mean of the trust that the chains of providers show now. */

@@ -190,6 +190,11 @@ final class SessionPopulation {
         return new Self(node, alias, chain);
     }
 
+    /** What all nodes together were given, micro-credits. */
+    long givenMicros() {
+        return nodes() * spec.accounts().balanceMicros();
+    }
+
     /** What a peer was ever given, micro-credits. */
     long incomeMicros(PeerId peer) {
         return addresses.containsKey(peer) ? spec.accounts().balanceMicros() : 0;
