@@ -44,7 +44,7 @@ final class Owners {
                     .machine(session)
                     .filter(machine -> machine.state().terminal())
                     .isPresent();
-            if (ended && !wanted.contains(state)) {
+            if (ended && !wanted.contains(who.state(session))) { // it may have ended since the first look
                 other.add(state);
             }
             return ended || wanted.contains(state);
