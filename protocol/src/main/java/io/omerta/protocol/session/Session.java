@@ -40,6 +40,9 @@ final class Session {
     /** How many were filed before it; negative while it is not in the table. */
     long filedAs = -1;
 
+    /** Whether it takes room that is kept for machines of locks, see {@link LockRoom}. */
+    boolean isInLockRoom;
+
     /** Whether it has written a block, or called another one. */
     boolean hasActed;
 
@@ -68,7 +71,9 @@ final class Session {
 
     /** Whether anything of it is remembered: that it is under way, that it has ended, or messages that came too early. */
     boolean isKept() {
-        return hasBegun() || hasEnded() || !configuration.waiting().isEmpty();
+        return hasBegun()
+                || hasEnded()
+                || (!isInLockRoom && !configuration.waiting().isEmpty());
     }
 
     void open() {
@@ -77,7 +82,10 @@ final class Session {
 
     /** Whether nothing has come of it since another peer began it, so that little is lost with it. */
     boolean isOnlyOpened() {
-        return !isOwn && !hasActed && configuration.state().name().equals(opening);
+        return !isOwn
+                && !isInLockRoom
+                && !hasActed
+                && configuration.state().name().equals(opening);
     }
 
     boolean hasEnded() {

@@ -248,10 +248,14 @@ public final class SessionHost implements Machine {
             observer.refused(SessionRefusal.FINISHED, key);
         } else if (!turn.answers.areEarlier() && turn.nowMillis() >= part.program().overFromMillis) {
             observer.refused(SessionRefusal.OVER, key);
-        } else if (!opener.equals(self) && !sessions.hasRoomFor(opener)) {
-            observer.refused(SessionRefusal.TOO_MANY_SESSIONS, key);
         } else {
-            return new Session(key, part, opener, self, observer, programs.engine());
+            boolean hasRoom = opener.equals(self) || sessions.hasRoomFor(opener);
+            if (hasRoom || sessions.lockRoom.takes(key, opener)) {
+                Session session = new Session(key, part, opener, self, observer, programs.engine());
+                session.isInLockRoom = !hasRoom;
+                return session;
+            }
+            observer.refused(SessionRefusal.TOO_MANY_SESSIONS, key);
         }
         return null;
     }

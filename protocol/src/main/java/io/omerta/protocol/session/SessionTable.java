@@ -29,6 +29,8 @@ final class SessionTable {
     /** Each as often as it has sessions here; the node itself, which has no limit, is left out. */
     private final Slots<PeerId> openers = new Slots<>();
 
+    final LockRoom lockRoom = new LockRoom();
+
     private long filed;
 
     SessionTable(SessionLimits limits) {
@@ -105,8 +107,7 @@ final class SessionTable {
 
     /** Whether one more session of another peer may begin, or wait to begin. */
     boolean hasRoomFor(PeerId opener) {
-        return begunBy(opener) < limits.perPeerMax()
-                && (sessions.size() - pending.size() < limits.sessionsMax() || yielding() != null);
+        return begunBy(opener) < limits.perPeerMax() && (!isFull() || yielding() != null);
     }
 
     /**
@@ -128,6 +129,10 @@ final class SessionTable {
             }
         }
         return first;
+    }
+
+    private boolean isFull() {
+        return sessions.size() - pending.size() - lockRoom.machines() >= limits.sessionsMax();
     }
 
     private int begunBy(PeerId opener) {
@@ -152,8 +157,7 @@ final class SessionTable {
         if (session.hasEnded()) {
             finish(session.key);
         } else if (session.hasBegun()) {
-            Session displaced =
-                    session.isOwn || sessions.size() - pending.size() < limits.sessionsMax() ? null : yielding();
+            Session displaced = session.isOwn || session.isInLockRoom || !isFull() ? null : yielding();
             if (displaced != null) {
                 remove(displaced);
             }
@@ -161,7 +165,7 @@ final class SessionTable {
             session.isFiledAsBegun = true;
             add(session);
             return displaced;
-        } else if (!session.configuration.waiting().isEmpty()) {
+        } else if (session.isKept()) {
             if (pending.size() == limits.pendingMax()) {
                 remove(pending.get(0));
             }
@@ -175,7 +179,9 @@ final class SessionTable {
         session.filedAs = filed++;
         sessions.add(hash(session.part, session.id), session);
         byNumber.add((int) session.number, session);
-        if (!session.isOwn) {
+        if (session.isInLockRoom) {
+            lockRoom.add(session.opener);
+        } else if (!session.isOwn) {
             openers.add(session.opener.hashCode(), session.opener);
         }
     }
@@ -184,7 +190,9 @@ final class SessionTable {
         if (session.filedAs >= 0) {
             sessions.remove(hash(session.part, session.id), session);
             byNumber.remove((int) session.number, session);
-            if (!session.isOwn) {
+            if (session.isInLockRoom) {
+                lockRoom.remove(session.opener);
+            } else if (!session.isOwn) {
                 openers.remove(session.opener.hashCode(), session.opener);
             }
             if (!session.isFiledAsBegun) {

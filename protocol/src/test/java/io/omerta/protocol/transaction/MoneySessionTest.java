@@ -13,6 +13,9 @@ import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a session of version 2 costs, who is paid, and how much its parties say. */
@@ -75,5 +78,53 @@ class MoneySessionTest {
         Hash session = harness.lock(CREDIT, 1, false);
         harness.runSeconds(5);
         assertEquals("SERVING", harness.state(PROVIDER, "00", session, "Provider"));
+    }
+
+    @Test
+    void anAccountRentsFortyMachinesWithTheSameWitnessesAndMeters() {
+        MoneyHarness harness = MoneyHarness.ofAcquaintances(6);
+        List<Hash> sessions = new ArrayList<>();
+        for (int i = 0; i < 40; i++) {
+            Hash session = harness.lock(CREDIT / 4, 1, true);
+            harness.runSeconds(5);
+            assertEquals("METERED", harness.state(CONSUMER, "01", session, "Consumer"), "machine " + i);
+            sessions.add(session);
+            harness.trigger(
+                    CONSUMER,
+                    new SessionKey("01@2", session, "Consumer"),
+                    "leave",
+                    new Value.Int(CREDIT),
+                    new Value.Timestamp(harness.nowMillis() + 1000 * HOUR));
+        }
+        harness.runSeconds(30);
+
+        for (Hash session : sessions) {
+
+            assertEquals(5, ((ValueList) harness.variable(CONSUMER, "01", session, "Consumer", "taken")).size());
+        }
+        harness.assertSound();
+    }
+
+    @Test
+    void aCountThatFallsAndRisesAgainIsNeitherForgottenNorSeenTwice() {
+        MoneyHarness harness = MoneyHarness.ofAcquaintances(7);
+        MoneyForge forge = new MoneyForge(harness);
+        Hash session = harness.lock(10 * CREDIT, 5, false);
+        harness.runSeconds(605);
+        Value lock = harness.variable(CONSUMER, "01", session, "Consumer", "lock_hash");
+        Value seen = harness.variable(CONSUMER, "01", session, "Consumer", "seen");
+
+        for (long countSeconds : new long[] {1, 500}) {
+            forge.send(
+                    "01@2",
+                    session,
+                    PROVIDER,
+                    CONSUMER,
+                    "Consumer",
+                    forge.machineState(lock, countSeconds, true, Value.Absent.INSTANCE));
+            harness.runSeconds(10);
+            assertEquals(seen, harness.variable(CONSUMER, "01", session, "Consumer", "seen"));
+        }
+        harness.assertSound();
     }
 }
