@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -64,12 +65,11 @@ final class MachineWishOptions {
                             + " With a cloud image, the size of its only disk (default: the image's).")
     private String disk = "";
 
-    @Option(
-            names = "--time",
-            paramLabel = "TIME",
-            defaultValue = "1h",
-            description = "How long at most, in s, min or h (default: ${DEFAULT-VALUE}).")
-    private String time = "";
+    @Option(names = "--time", paramLabel = "TIME", description = "How long at most, in s, min or h (default: 1h).")
+    private @Nullable String time;
+
+    @Option(names = "--hours", paramLabel = "N", description = "The same in whole hours.")
+    private @Nullable Integer hours;
 
     @Option(names = "--price-max", paramLabel = "CREDITS", description = "Most that an hour may cost.")
     private String priceMax = "";
@@ -148,6 +148,12 @@ final class MachineWishOptions {
     }
 
     private long seconds() {
+        if (hours != null && (time != null || hours < 1)) {
+            throw new InvalidInputException("--hours: give a number from 1 on, or --time, but not both");
+        }
+        if (time == null) {
+            return TimeUnit.HOURS.toSeconds(hours == null ? 1 : hours);
+        }
         Matcher span = TIME.matcher(time);
         if (!span.matches()) {
             throw new InvalidInputException("--time: a time is written like 90s, 30min or 2h, not \"" + time + "\"");

@@ -3,7 +3,7 @@
  * io.omerta.protocol.machine.MachineEffect.Send} into an envelope; admission is all that stands between bytes of strangers
  * and a machine, and lets through what {@code protocol/docs/semantics.md}, section 4.10, allows.
  *
- * <p>Imports {@code machine}, {@code language.model}, {@code wire} and {@code crypto}.
+ * <p>Imports {@code machine}, {@code host}, {@code language.model}, {@code wire} and {@code crypto}.
  */
 @NullMarked
 package io.omerta.protocol.envelope;

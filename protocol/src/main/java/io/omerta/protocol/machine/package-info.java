@@ -3,7 +3,10 @@
  * io.omerta.protocol.machine.TransactionSpec}, whose machines take inputs one at a time. A step is a pure function of the
  * configuration, the input and the surroundings; what it asks for is returned, not done.
  *
- * <p>Imports {@code language.model}, {@code wire} and {@code crypto}. The simulator, the explorer and the node run
+ * <p>Guards, actions and functions are trees of nodes. Each node interprets itself and can write the bytecode that does the same:
+ * what is used often gets a class ({@code Tiered}), and a {@link io.omerta.protocol.machine.Referee} holds the two against each other.
+ *
+ * <p>Imports {@code language.model}, {@code wire}, {@code crypto} and ASM. The simulator, the explorer and the node run
  * this and nothing else.
  */
 @NullMarked

@@ -110,7 +110,7 @@ final class PeerParts {
         this.sessionSetup = new SessionHost.Setup(
                 identity,
                 setup.chain(),
-                underTerms(programs, setup),
+                underTerms(ShippedTransactions.withRoomForLocks(programs), setup),
                 setup.addresses(),
                 knowledge,
                 trust,

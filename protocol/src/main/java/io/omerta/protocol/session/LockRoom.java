@@ -1,7 +1,6 @@
 package io.omerta.protocol.session;
 
 import io.omerta.protocol.wire.PeerId;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -16,15 +15,11 @@ final class LockRoom {
 
     private static final int MACHINES_MAX = 4 * PER_PEER_MAX;
 
-    private static final List<String> ROLES = List.of("00@2 Witness", "01@2 Meter", "02@2 Witness");
-
     private final Map<PeerId, Integer> byOpener = new TreeMap<>();
     private int machines;
 
-    boolean takes(SessionKey key, PeerId opener) {
-        return machines < MACHINES_MAX
-                && byOpener.getOrDefault(opener, 0) < PER_PEER_MAX
-                && ROLES.contains(key.transaction() + " " + key.role());
+    boolean takes(PeerId opener) {
+        return machines < MACHINES_MAX && byOpener.getOrDefault(opener, 0) < PER_PEER_MAX;
     }
 
     int machines() {

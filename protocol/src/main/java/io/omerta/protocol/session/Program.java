@@ -24,6 +24,9 @@ final class Program {
     /** From when on no machine of it begins. */
     long overFromMillis = Long.MAX_VALUE;
 
+    /** The role whose machines may use the {@link LockRoom}; empty if none may. */
+    String roleForLocks = "";
+
     private final List<MessageModel> messages;
     private final @Nullable Form[] forms;
 

@@ -73,6 +73,15 @@ public final class Programs {
         return this;
     }
 
+    /** The same, with more room for the machines of a role that looks after the locks of others. */
+    public Programs withRoomForLocks(String transaction, String role) {
+        Program program = find(transaction);
+        if (program != null) {
+            program.roleForLocks = role;
+        }
+        return this;
+    }
+
     /** The same, run by another engine than {@link Engine#FAST}. */
     public Programs runBy(Engine other) {
         engine = other;

@@ -249,10 +249,10 @@ public final class SessionHost implements Machine {
         } else if (!turn.answers.areEarlier() && turn.nowMillis() >= part.program().overFromMillis) {
             observer.refused(SessionRefusal.OVER, key);
         } else {
-            boolean hasRoom = opener.equals(self) || sessions.hasRoomFor(opener);
-            if (hasRoom || sessions.lockRoom.takes(key, opener)) {
+            boolean isOfLock = part.role().equals(part.program().roleForLocks) && sessions.lockRoom.takes(opener);
+            if (isOfLock || opener.equals(self) || sessions.hasRoomFor(opener)) {
                 Session session = new Session(key, part, opener, self, observer, programs.engine());
-                session.isInLockRoom = !hasRoom;
+                session.isInLockRoom = isOfLock;
                 return session;
             }
             observer.refused(SessionRefusal.TOO_MANY_SESSIONS, key);

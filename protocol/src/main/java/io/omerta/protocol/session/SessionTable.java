@@ -154,6 +154,10 @@ final class SessionTable {
             return null;
         }
         remove(session);
+        if (session.isInLockRoom && !session.hasBegun()) {
+            // Early messages show no lock: they wait in the room that everybody has, or not at all.
+            session.isInLockRoom = !hasRoomFor(session.opener);
+        }
         if (session.hasEnded()) {
             finish(session.key);
         } else if (session.hasBegun()) {

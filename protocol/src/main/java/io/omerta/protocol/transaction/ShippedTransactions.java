@@ -6,6 +6,7 @@ import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.language.source.Source;
 import io.omerta.protocol.language.tree.TransactionId;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.session.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -89,6 +90,13 @@ public enum ShippedTransactions {
 
     public static ImportSource imports() {
         return IMPORTS;
+    }
+
+    /** Tells programs which roles look after the locks of others: witnesses, meters and keepers. */
+    public static Programs withRoomForLocks(Programs programs) {
+        return programs.withRoomForLocks(MONEY_LOCK.id, "Witness")
+                .withRoomForLocks(METERING.id, "Meter")
+                .withRoomForLocks(CLOSING.id, "Witness");
     }
 
     /** The transaction with the parameters of its file. */

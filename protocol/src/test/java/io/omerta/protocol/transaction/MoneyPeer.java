@@ -127,7 +127,7 @@ final class MoneyPeer {
                 new SessionHost.Setup(
                         identity,
                         chain,
-                        Programs.of(transactions, identity),
+                        ShippedTransactions.withRoomForLocks(Programs.of(transactions, identity)),
                         harness::address,
                         new TestPeerKnowledge(identity),
                         TestNode.EVERYBODY_TRUSTED,

@@ -85,9 +85,12 @@ class MoneySessionTest {
         MoneyHarness harness = MoneyHarness.ofAcquaintances(6);
         List<Hash> sessions = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
-            Hash session = harness.lock(CREDIT / 4, 1, true);
+            Hash session = harness.lock(CONSUMER, i < 30 ? PROVIDER : MoneyHarness.FIRST_OTHER, CREDIT / 4, 1, i < 30);
             harness.runSeconds(5);
             assertEquals("METERED", harness.state(CONSUMER, "01", session, "Consumer"), "machine " + i);
+            if (i >= 30) {
+                continue; // one of the meters has room left to be a provider
+            }
             sessions.add(session);
             harness.trigger(
                     CONSUMER,

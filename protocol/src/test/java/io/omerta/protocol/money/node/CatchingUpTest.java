@@ -17,6 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who has slept comes to the books of those who have not, and keeps them. */
 class CatchingUpTest {
@@ -151,6 +153,25 @@ class CatchingUpTest {
         sleeper.hear(owner.lock(null, 1, AMOUNT));
         sleeper.start();
         assertFalse(sleeper.money.books().isQuiet(mesh.id(lock)));
+    }
+
+    /** The last case is the limit that guarantees.md names, and shows that the lie is heard at all. */
+    @ParameterizedTest
+    @CsvSource({"0, 6, false", "3, 3, false", "40, 1, false", "40, 3, false", "40, 4, true"})
+    void aFalseBalanceIsTakenOnlyAfterSleepAndFromMostOfTheJury(int sleptHours, int liars, boolean isTaken) {
+        PeerId pauper = mesh.peer(SELLER);
+        for (int liar = 0; liar < liars; liar++) {
+            mesh.nodes.get(liar).falseBalances = ValueList.of(Struct.of(
+                    MoneyForms.BALANCE.shape(), pauper, sleeper.money.lastCounted(pauper), new Value.Int(2 * AMOUNT)));
+        }
+        sleeper.isAsleep = sleptHours > 0;
+        wakeAfterHours(sleptHours, 10);
+
+        Struct uncovered = mesh.nodes.get(SELLER).lock(null, sleeper.place, AMOUNT);
+        sleeper.hear(uncovered);
+        mesh.runMinutes(240);
+
+        assertEquals(isTaken, sleeper.money.books().isKnown(mesh.id(uncovered)));
     }
 
     private Hash pay(int from, @Nullable Hash before, int to, long amount, long total) {

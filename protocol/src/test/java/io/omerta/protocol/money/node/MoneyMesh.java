@@ -68,6 +68,10 @@ final class MoneyMesh {
         @Nullable
         ValueList lies;
 
+        /** What it says of accounts in place of the truth, or null. */
+        @Nullable
+        ValueList falseBalances;
+
         @SuppressWarnings("NullAway.Init")
         Node(int place, NodeIdentity identity) {
             this.place = place;
@@ -119,7 +123,9 @@ final class MoneyMesh {
                             .hearWords(
                                     witness,
                                     other.lies == null ? theirs.ownWords(ValueList.of(question.locks())) : other.lies,
-                                    theirs.ownBalances(ValueList.of(question.accounts())));
+                                    other.falseBalances == null
+                                            ? theirs.ownBalances(ValueList.of(question.accounts()))
+                                            : other.falseBalances);
                 }
             }
         }
