@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Claims that contradict each other, with the rule about closings and without it. */
 class BooksClaimsTest {
-    private static final Set<MoneyRule> LAX = MoneyRule.without(MoneyRule.CLOSINGS);
+    private final Set<MoneyRule> lax = MoneyRule.without(MoneyRule.CLOSINGS);
 
     private static Claim closing(long credits) {
         return new Claim(id(1), credits * CREDIT, true);
@@ -43,11 +43,12 @@ class BooksClaimsTest {
     @Test
     void twoClosingsPayNothingAndWithoutTheRuleMakeMoney() {
         assertEquals(new Word(0, 10 * CREDIT), word(MoneyRule.ALL, closing(10), 1));
-        assertEquals(new Word(10 * CREDIT, 5 * CREDIT), word(LAX, closing(10), 1));
+        assertEquals(new Word(10 * CREDIT, 5 * CREDIT), word(lax, closing(10), 1));
     }
 
     @Test
     void toTakeThatRuleOutLeavesReceiptsAndTheHourAsTheyAre() {
-        assertEquals(new Word(5 * CREDIT, 10 * CREDIT), word(LAX, receipt(10), HOUR));
+        assertEquals(new Word(5 * CREDIT, 10 * CREDIT), word(lax, receipt(10), HOUR));
+        assertEquals(MoneyRule.ALL.size() - 1, lax.size());
     }
 }

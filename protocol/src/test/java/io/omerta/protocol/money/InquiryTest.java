@@ -5,14 +5,19 @@ import static io.omerta.protocol.money.BooksFixture.FIVE;
 import static io.omerta.protocol.money.BooksFixture.HOUR;
 import static io.omerta.protocol.money.BooksFixture.OTHER;
 import static io.omerta.protocol.money.BooksFixture.OWNER;
+import static io.omerta.protocol.money.BooksFixture.RICH;
 import static io.omerta.protocol.money.BooksFixture.id;
 import static io.omerta.protocol.money.BooksFixture.lock;
+import static io.omerta.protocol.money.BooksFixture.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.wire.PeerId;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -105,5 +110,26 @@ class InquiryTest {
                 FIVE.subList(1, 5),
                 List.copyOf(
                         Jury.of(FIVE.get(0), belief, 3, WOKEN).beliefMicros().keySet()));
+    }
+
+    @Test
+    void aSeatWeighsAtMostTheLowerMedianOfTheJury() {
+        long[] credits = {25, 25, 30, 1_000, 1_000, 1_000};
+        Map<PeerId, Long> members = new TreeMap<>();
+        for (int i = 0; i < credits.length; i++) {
+            members.put(peer(i), credits[i] * CREDIT);
+        }
+        Jury jury = new Jury(members, 1, true);
+        assertTrue(jury.finds(Map.of(peer(0), true, peer(1), true), yes -> yes, any -> true));
+        assertFalse(jury.finds(Map.of(peer(5), true), yes -> yes, any -> true));
+        members.put(peer(2), 1_000 * CREDIT);
+        assertFalse(new Jury(members, 1, true).finds(Map.of(peer(0), true, peer(1), true), yes -> yes, any -> true));
+    }
+
+    @Test
+    void withoutTheRuleOfWeightsOneYesDecides() {
+        Jury jury = new Jury(Map.of(OWNER, 1L, RICH, CREDIT), 2, false);
+        assertTrue(jury.finds(Map.of(OWNER, true, RICH, false), yes -> yes, any -> true));
+        assertFalse(jury.finds(Map.of(RICH, false), yes -> yes, any -> true));
     }
 }

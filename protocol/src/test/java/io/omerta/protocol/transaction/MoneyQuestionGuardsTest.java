@@ -103,6 +103,17 @@ class MoneyQuestionGuardsTest {
     }
 
     @Test
+    void aWordThatTheBooksRefuseIsNoAnswer() {
+        whole();
+        ValueList accounts = MoneyScripts.peers(harness, CONSUMER);
+        begin(ASKER, "03", "Requester", "query", two, NONE, accounts).await("COMPLETE");
+        MoneyScripts.answer(harness.peers.get(ASKER), "omerta.money", "hear_word", Value.Bool.FALSE);
+        MoneyMachine requester = begin(ASKER, "03", "Requester", "query", two, NONE, accounts);
+        harness.runSeconds(60);
+        assertEquals("UNANSWERED", requester.state());
+    }
+
+    @Test
     void aRequesterReadsOnlySoManyPages() {
         Struct whole = whole();
         harness.peers.get(ASKER).turnBad(with(ShippedTransactions.WORDS, "PAGES_MAX", 1));
