@@ -66,7 +66,9 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         /** What is added to an account for its sessions of version 1. */
         CARRIED,
         /** How much of that is in the account as it is opened. */
-        WAS_CARRIED
+        WAS_CARRIED,
+        /** A lock of or for this peer belongs to a session: the bytes of both hashes. */
+        BOUND
     }
 
     static final ByteString NOTHING = ByteString.of(new byte[0]);

@@ -48,8 +48,10 @@ public final class MoneyNatives {
     private final Promises promises;
     private final Dealings dealings;
     private final Evidence evidence;
+    private final LockSessions sessions;
 
-    MoneyNatives(MoneyNode node, Promises promises, Dealings dealings, Evidence evidence) {
+    MoneyNatives(MoneyNode node, Promises promises, Dealings dealings, Evidence evidence, LockSessions sessions) {
+        this.sessions = sessions;
         this.node = node;
         this.evidence = evidence;
         this.promises = promises;
@@ -58,13 +60,17 @@ public final class MoneyNatives {
 
     /** A library with these functions added. */
     public NativeLibrary added(NativeLibrary library) {
-        return library.with(MONEY, "hear_lock", (at, arguments) -> truth(hearLock((Struct) arguments.get(0))))
+        return library.with(
+                        MONEY, "hear_lock", (at, arguments) -> truth(hearLock((Struct) arguments.get(0), at.session())))
                 .with(MONEY, "hear_line", (at, arguments) -> truth(hearLine((ValueList) arguments.get(0))))
                 .with(MONEY, "keep_receipt", (at, arguments) -> truth(promises.keep((Struct) arguments.get(0))))
                 .with(MONEY, "keep_metered", (at, arguments) -> truth(promises.keep((Struct) arguments.get(0))))
                 .with(MONEY, "keep_claim", (at, arguments) -> truth(keepClaim((Struct) arguments.get(0))))
                 .with(MONEY, "show_claim", (at, arguments) -> truth(showClaim((Hash) arguments.get(0))))
-                .with(MONEY, "hear_closing", (at, arguments) -> truth(isTaken((Struct) arguments.get(0))))
+                .with(
+                        MONEY,
+                        "hear_closing",
+                        (at, arguments) -> truth(hearClosing((Struct) arguments.get(0), at.session())))
                 .with(MONEY, "known_lock", (at, arguments) -> optional(knownLock((Hash) arguments.get(0))))
                 .with(MONEY, "newest_claim", (at, arguments) -> optional(newestClaim((Hash) arguments.get(0))))
                 .with(
@@ -140,7 +146,7 @@ public final class MoneyNatives {
                         "would_begin",
                         (at, arguments) ->
                                 beginning(dealings.wouldBegin(node.reader().lock((Struct) arguments.get(0)))))
-                .with(MONEY, "begins", (at, arguments) -> beginning(dealings.begins((Hash) arguments.get(0))))
+                .with(MONEY, "begins", (at, arguments) -> beginning(begins((Hash) arguments.get(0))))
                 .with(MONEY, "book_risk", (at, arguments) -> truth(dealings.risk((Hash) arguments.get(0))))
                 .with(
                         MONEY,
@@ -164,6 +170,28 @@ public final class MoneyNatives {
                         "believed_peers",
                         (at, arguments) -> ValueList.of(believed((PeerId) arguments.get(0), BELIEVED_MAX)))
                 .with(MONEY, "receipt_keepers", (at, arguments) -> ValueList.of(keepers((PeerId) arguments.get(0))));
+    }
+
+    private boolean hearLock(Struct signed, Hash session) {
+        MoneyLock lock = node.reader().lock((Struct) signed.get(0));
+        PeerId self = node.identity().peerId();
+        if (!lock.account().equals(self) && !lock.provider().equals(self)) {
+            return isTaken(signed);
+        }
+        boolean isOfSession = hearLock(signed) && sessions.fit(lock.id(), session);
+        if (isOfSession) {
+            sessions.bind(lock.id(), session);
+        }
+        return isOfSession;
+    }
+
+    private boolean hearClosing(Struct closing, Hash session) {
+        return isTaken(closing) && sessions.fit(StatementReader.lockOf(closing), session);
+    }
+
+    /** No receipt is worth anything after the closing. */
+    private Beginning begins(Hash lock) {
+        return promises.isClosed(lock) ? Beginning.NEVER : dealings.begins(lock);
     }
 
     private boolean hearLock(Struct signed) {
@@ -341,10 +369,10 @@ public final class MoneyNatives {
         return true;
     }
 
-    /** What was served for more than is claimed stays at risk. */
+    /** What was served stays at risk until the lock can be relied on: a rival can still void it. */
     private Optional<Struct> close(Hash lock, long owedMicros) {
         Optional<Struct> closing = promises.close(lock);
-        closing.ifPresent(signed -> dealings.settle(lock, Math.max(0, owedMicros - number(signed.get(1)))));
+        closing.ifPresent(signed -> dealings.settle(lock, Math.max(owedMicros, number(signed.get(1)))));
         return closing;
     }
 

@@ -74,6 +74,7 @@ public final class MoneyNode {
     private final HeardWords words = new HeardWords();
     private final CatchingUp catchingUp;
     private final Carrying carrying = new Carrying(this);
+    private final LockSessions lockSessions = new LockSessions(this);
     private final Presence presence = new Presence();
     private final TreeMap<PeerId, TokenBucket> rates = new TreeMap<>();
     private final Promises promises;
@@ -161,6 +162,7 @@ public final class MoneyNode {
             case KEPT, BEGUN, WITNESSED, CLOSED -> promises.restore(entry);
             case ADOPTED, CORRECTED -> catchingUp.restore(entry);
             case CARRIED, WAS_CARRIED -> carrying.take(entry);
+            case BOUND -> lockSessions.restore(entry);
             case ASLEEP -> sleep();
             case AWAKE -> wake(entry.seconds());
             case ALIVE -> aliveSeconds = entry.seconds();
@@ -361,6 +363,7 @@ public final class MoneyNode {
         entries.addAll(dealings.checkpoint());
         entries.addAll(catchingUp.checkpoint());
         entries.addAll(carrying.checkpoint());
+        entries.addAll(lockSessions.checkpoint());
         List<byte[]> journal = new ArrayList<>();
         for (Opening opening : books.openings()) {
             ByteString encoded = ByteString.of(OpeningForm.CODEC.encode(opening));
@@ -387,7 +390,7 @@ public final class MoneyNode {
 
     /** Answers what the machines of sessions ask. */
     public MoneyNatives natives() {
-        return new MoneyNatives(this, promises, dealings, evidence);
+        return new MoneyNatives(this, promises, dealings, evidence, lockSessions);
     }
 
     /** Who witnesses the next lock of this peer's own account; if nobody does, whom it would appoint. */

@@ -261,6 +261,11 @@ final class Promises {
         return Optional.of(closing);
     }
 
+    /** Whether this peer has signed the closing of a lock. */
+    boolean isClosed(Hash lock) {
+        return closings.containsKey(lock);
+    }
+
     /** A closing that was heard. */
     Optional<Struct> closing(Held on) {
         return on.claims.stream()

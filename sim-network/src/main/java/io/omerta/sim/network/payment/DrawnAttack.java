@@ -18,6 +18,9 @@ final class DrawnAttack {
 
     private static final List<String> MULES = List.of("mule-1", "mule-2", "mule-3");
 
+    /** Of his money, in one lock. All of it is not covered, because of the stamp; a mule has less than who paid it. */
+    private static final List<Integer> PERCENTS = List.of(50, 90, 99, 100);
+
     private record Written(AttackSpec.Lock lock, long endSeconds) {}
 
     private final AttackSpec spec;
@@ -65,7 +68,7 @@ final class DrawnAttack {
                 account,
                 before,
                 List.of(to),
-                stream.nextInt(3) == 0 ? moneyMicros / 2 : moneyMicros,
+                moneyMicros / 100 * PERCENTS.get(stream.nextInt(PERCENTS.size())),
                 seconds,
                 0,
                 guarded ? CABAL : List.of(),
