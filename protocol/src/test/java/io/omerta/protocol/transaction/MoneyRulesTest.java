@@ -123,7 +123,7 @@ class MoneyRulesTest {
                 ShippedTransactions.METERING,
                 "count duration, since timestamp, running bool, now timestamp",
                 "duration",
-                "SERVED(count, since, running, now)");
+                "SERVED(count, since, running, now, SLEPT)");
         Value count = new Value.Int(5);
         assertEquals(new Value.Int(12), served.ask(count, time(3), Value.Bool.TRUE, time(10)));
         assertEquals(count, served.ask(count, time(3), Value.Bool.FALSE, time(10)));

@@ -98,9 +98,9 @@ class MoneyTheftTest {
         if (isAccomplice) {
             harness.provider()
                     .turnBad(Variant.of(ShippedTransactions.METERING)
-                            .with("count SERVED(count, looked_at, running, NOW()),", "count 24 * HOUR,")
+                            .with("count SERVED(count, looked_at, running, NOW(), left),", "count 24 * HOUR,")
                             .with(
-                                    "\"count\", lock_hash, SERVED(count, looked_at, running, NOW())",
+                                    "\"count\", lock_hash, SERVED(count, looked_at, running, NOW(), left)",
                                     "\"count\", lock_hash, 24 * HOUR")
                             .compile());
         }

@@ -27,30 +27,38 @@ class RegressionsTest {
      *
      * @param property that is violated without it
      */
-    private record Repair(String transaction, String text, String property) {
+    private record Repair(String transaction, String text, String without, String property) {
+        Repair(String transaction, String text, String property) {
+            this(transaction, text, "", property);
+        }
+
         String undone() {
-            return "workload.changes=[{transaction: \"" + transaction + "\", replace: \"" + text + "\", with: \"\"}]";
+            return "workload.changes=[{transaction: \"" + transaction + "\", replace: \"" + text + "\", with: \""
+                    + without + "\"}]";
         }
     }
 
     private static final Map<String, Repair> REPAIRS = new TreeMap<>(Map.of(
             "cut-off-consumer.yaml",
-                    new Repair(
-                            "00",
-                            "composes Consumer.UNRELEASED -> 02 Consumer.settle_unattested"
-                                    + " { terms TERMS(result.decision) }",
-                            "escrow-freed"),
+            new Repair(
+                    "00",
+                    "composes Consumer.UNRELEASED -> 02 Consumer.settle_unattested"
+                            + " { terms TERMS(result.decision) }",
+                    "escrow-freed"),
+            "down-provider.yaml",
+            new Repair("01@2", "MAX(left, DURATION(0)) + SHORT_CHECK", "MAX(left, SLEPT)", "fair-pay"),
             "paused-consumer.yaml",
-                    new Repair("00", "composes Consumer.RELEASED -> 01 Consumer.lock_released", "settled-once"),
+            new Repair("00", "composes Consumer.RELEASED -> 01 Consumer.lock_released", "settled-once"),
             "raised-at-once.yaml",
-                    new Repair(
-                            "00",
-                            "APPEND(chain, CONSUMER_RESERVATION { amount topup.new_total,"
-                                    + " expires_at NOW() + CONSENSUS_TIMEOUT + CONSENSUS_TIMEOUT })",
-                            "conservation"),
+            new Repair(
+                    "00",
+                    "APPEND(chain, CONSUMER_RESERVATION { amount topup.new_total,"
+                            + " expires_at NOW() + CONSENSUS_TIMEOUT + CONSENSUS_TIMEOUT })",
+                    "conservation"),
             "released-and-settled.yaml",
-                    new Repair("00", "composes Consumer.RELEASED -> 02 Consumer.lock_released", "settled-once"),
-            "unheard-witness.yaml", new Repair("00", "BROADCAST(unheard, LOCK_UNUSED)", "escrow-freed")));
+            new Repair("00", "composes Consumer.RELEASED -> 02 Consumer.lock_released", "settled-once"),
+            "unheard-witness.yaml",
+            new Repair("00", "BROADCAST(unheard, LOCK_UNUSED)", "escrow-freed")));
 
     private static List<String> violated(String file, String... changes) {
         return Runs.run(ScenarioLoader.load(FOLDER.resolve(file), List.of(changes))).result().verdicts().stream()

@@ -1,0 +1,18 @@
+# yaml-language-server: $schema=../scenario.schema.json
+schema_version: 2
+name: down-provider
+title: A provider that is down when its unpaid minute ends
+description: |
+  The consumer signs nothing. Its provider crashes within the minute that it serves unpaid, and is back too soon to count as having
+  slept. The time in which it was down does not count beyond that minute.
+replications: 1
+duration: 1 h
+network: {preset: omerta, nodes: 6, loss: off}
+workload:
+  type: sessions
+  metered: {dealt: 0 cr}
+  locks:
+    - {at: 2 min, consumer: node_0, provider: node_1, amount: 1 cr}
+faults:
+  - {type: pause, at: 130 s, nodes: [node_0]}
+  - {type: crash, at: 280 s, duration: 50 s, nodes: [node_1]}
