@@ -123,7 +123,7 @@ class ShippedScenariosTest {
         }
         WorkloadSpec workload = scenario.mesh().workload();
         if (workload instanceof SessionsSpec sessions) {
-            if (sessions.daily().perConsumer() > 0) {
+            if (sessions.daily().perConsumer() > 0 && !sessions.isMetered()) {
                 return List.of("network.nodes=" + NODES, "replications=2", "workload.days=3", "workload.per_day=0.1");
             }
             if (sessions.isOfWholePeers()) {
@@ -149,7 +149,9 @@ class ShippedScenariosTest {
 
     private static List<String> scalingOfModel(Scenario scenario, String type) {
         if (type.equals("payments")) {
-            return List.of("replications=20"); // a payment is a few events
+            return scenario.mesh().network().nodes().count() > NODES
+                    ? List.of("network.nodes=" + NODES, "replications=2", "workload.days=10")
+                    : List.of("replications=20"); // a payment is a few events
         }
         String time = type.equals("mempool") ? "duration=3 d" : "replications=1";
         return scenario.mesh().network().nodes().count() > NODES
