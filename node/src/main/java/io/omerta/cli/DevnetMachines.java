@@ -33,6 +33,9 @@ final class DevnetMachines {
     private static final long POLL_MILLIS = 100;
     private static final String PAGE = "a page of the consumer";
 
+    /** A machine that is given back within its first second costs nothing, which would show no payment. */
+    private static final long KEPT_MILLIS = 3000;
+
     private final Devnet devnet;
     private final Path socket;
     private final Consumer<String> say;
@@ -81,10 +84,13 @@ final class DevnetMachines {
             String page = output(ssh, "wget -q -O - http://consumer:" + web.getLocalPort() + "/");
             require(page.equals(PAGE), "the machine has fetched \"" + page + "\" instead of the page");
             tell("it has fetched a page through its consumer");
+            Thread.sleep(KEPT_MILLIS);
             ask(DeskClient.command("release").put("id", id));
             tell("released");
             JsonNode over = awaitEnd(id);
-            tell("settled: " + over.path("credits_paid").asText() + " credits for "
+            String paid = over.path("credits_paid").asText();
+            require(!paid.equals("0"), "the session is settled, but the provider has got nothing");
+            tell("settled: " + paid + " credits for "
                     + over.path("credits_per_hour").asText() + " an hour");
         } catch (RentException e) {
             throw new StepFailedException(String.valueOf(e.getMessage()));
