@@ -1,5 +1,6 @@
 package io.omerta.protocol.explore;
 
+import io.omerta.protocol.explore.TimeoutLiveness.Rest;
 import io.omerta.protocol.language.model.EventModel;
 import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.language.source.Position;
@@ -10,8 +11,10 @@ import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.StructuralHash;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,7 @@ final class Checks {
     private final VisitedStates held = new VisitedStates();
 
     private final StructuralHash hash = new StructuralHash();
+    private final Set<String> undecided = new LinkedHashSet<>();
 
     /**
      * @param punctual parameters whose timeouts no honest member may run into
@@ -81,6 +85,11 @@ final class Checks {
     /** Names of all properties. */
     List<String> names() {
         return names;
+    }
+
+    /** What a bound has kept from being decided so far, in words. */
+    Set<String> undecided() {
+        return undecided;
     }
 
     /** Names of those that have a deadline. */
@@ -179,7 +188,8 @@ final class Checks {
             return null;
         }
         // Who has no timer may still be waiting for a message; whether it waits in vain shows in quiet states.
-        if (actor.hasArmedTimer() && !timeouts.comesToRest(actor)) {
+        Rest rest = actor.hasArmedTimer() ? timeouts.of(actor) : Rest.COMES;
+        if (rest == Rest.NEVER) {
             return new Violation(
                     RESTS,
                     actor.member + " in " + actor.state().name()
@@ -190,7 +200,12 @@ final class Checks {
         Map<String, List<Instance>> alone = new LinkedHashMap<>();
         alone.put(actor.member.role(), List.of(actor.instance));
         Violation violation = first(invariants, alone);
-        actor.sound = violation == null;
+        if (rest == Rest.UNKNOWN) {
+            undecided.add("not known whether " + actor.member.role() + " in "
+                    + actor.state().name() + " " + RESTS
+                    + ": its timers go on and on; if it is to end, try shorter times with --set");
+        }
+        actor.sound = violation == null && rest == Rest.COMES;
         return violation;
     }
 

@@ -25,6 +25,7 @@ final class ChosenSurroundings implements Surroundings {
     private final int drawnBefore;
     private final long nowMillis;
     private int drawn;
+    private boolean clockRead;
 
     /** Which answer is chosen at each choice, as far as they are known; then the first. */
     private int[] choices = {};
@@ -61,6 +62,7 @@ final class ChosenSurroundings implements Surroundings {
         bounds.clear();
         answers.clear();
         drawn = drawnBefore;
+        clockRead = false;
         return true;
     }
 
@@ -71,6 +73,11 @@ final class ChosenSurroundings implements Surroundings {
     /** Random draws of the member so far. */
     int drawn() {
         return drawn;
+    }
+
+    /** Whether the step has asked for the time, this time. */
+    boolean wasClockRead() {
+        return clockRead;
     }
 
     /** The answers that were chosen this time, where there was a choice. */
@@ -105,6 +112,7 @@ final class ChosenSurroundings implements Surroundings {
 
     @Override
     public long nowMillis() {
+        clockRead = true;
         return nowMillis;
     }
 

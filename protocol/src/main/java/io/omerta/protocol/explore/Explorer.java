@@ -81,12 +81,12 @@ public final class Explorer {
             search = new BreadthFirst(successors, vain, arrivals, stubborn, checks, coverage);
             found = search.run(beginnings(successors, faults), bounds, progress);
         } while (search.isOutdated());
-        noticeCuts(coverage);
+        noticeCuts(coverage, checks);
         return new Report(
                 search.states(),
                 search.transitions(),
                 search.depth(),
-                search.isComplete(),
+                search.isComplete() && checks.undecided().isEmpty(),
                 checks.names(),
                 setup.timers() == Setup.Timers.TICKS ? List.of() : checks.eventualities(),
                 found == null
@@ -109,7 +109,7 @@ public final class Explorer {
         Coverage coverage = new Coverage(setup.transaction().machines(), reactions);
         Walks walks = new Walks(successors, checks, coverage, random, depth);
         Runs.Run violating = walks.run(beginnings(successors, faults), count, progress);
-        noticeCuts(coverage);
+        noticeCuts(coverage, checks);
         return new Report(
                 0,
                 walks.transitions(),
@@ -147,7 +147,8 @@ public final class Explorer {
         return new Narrator(session, reactions, text, values, new Reasons(setup.transaction())).tell(run);
     }
 
-    private void noticeCuts(Coverage coverage) {
+    private void noticeCuts(Coverage coverage, Checks checks) {
+        checks.undecided().forEach(coverage::notice);
         adversary.cut().forEach(message -> coverage.notice("liars try only some bodies of " + message));
     }
 

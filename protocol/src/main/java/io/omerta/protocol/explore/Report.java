@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param states different ones found, 0 for walks
  * @param transitions moves made
  * @param depth moves of the longest of the shortest runs, or of the longest walk
- * @param complete whether every run within the budget of faults was explored
+ * @param complete whether every run within the budget of faults was explored, and every property decided in it
  * @param properties names of all that were checked
  * @param unseenDeadlines those of them whose deadline was not looked at, because clocks stood still: they were checked where
  *     nothing happens any more

@@ -72,6 +72,48 @@ class MutantsTest {
                 .counterexample());
     }
 
+    /** A client that asks again until a time. */
+    private static Report retriesFor(String patiences) {
+        String until = Protocols.RETRY
+                .replace("tries = 1 ", "began = NOW() ")
+                .replace("tries = tries + 1", "")
+                .replace("tries uint )", "began timestamp )")
+                .replace("when tries < TRIES", "when NOW() < began + PATIENCE * " + patiences);
+        return new Explorer(Protocols.setup(until)).explore(Faults.NONE, new Bounds(200, 8), true, Progress.NONE);
+    }
+
+    /** It is the same after each timer, but for the clock. */
+    @Test
+    void retriesForADayRest() {
+        Report report = retriesFor("17280");
+
+        assertNull(report.counterexample());
+        assertEquals(List.of(), undecided(report));
+    }
+
+    @Test
+    void whoWaitsLongerThanTheExplorerLooksIsNeitherViolatedNorHeld() {
+        String waiting = Protocols.CLOCKS.replace(
+                "RUNNING -> DONE on timeout(PATIENCE)",
+                "store ( began timestamp )  state WAITING  RUNNING -> WAITING on timeout(PATIENCE) ( began = NOW() )"
+                        + "  WAITING -> DONE on timeout(PATIENCE) when NOW() > began + PATIENCE * 1000000"
+                        + " else -> WAITING");
+        Explorer explorer = new Explorer(Protocols.setup(waiting));
+
+        for (int again = 0; again < 2; again++) {
+            Report report = explorer.explore(Faults.NONE, BOUNDS, true, Progress.NONE);
+            assertEquals(Report.Verdict.INCONCLUSIVE, report.verdict());
+            assertEquals(1, undecided(report).size(), () -> report.notices().toString());
+        }
+        assertHolds(Protocols.setup(waiting.replace("1000000", "1000")), Faults.NONE);
+    }
+
+    private static List<String> undecided(Report report) {
+        return report.notices().keySet().stream()
+                .filter(notice -> notice.contains(Checks.RESTS))
+                .toList();
+    }
+
     private static Setup twoServers(Setup setup) {
         return setup.withInstances(Protocols.counts("Server", 2))
                 .withByzantine(Protocols.counts("Server", 1))
