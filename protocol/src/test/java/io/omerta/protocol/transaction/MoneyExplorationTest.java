@@ -1,5 +1,10 @@
 package io.omerta.protocol.transaction;
 
+import java.util.function.Function;
+import io.omerta.protocol.explore.Counterexample;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -66,5 +71,82 @@ class MoneyExplorationTest {
                 .set("RETRIES", 0)
                 .explore(new Bounds(100_000, 40));
         assertEquals(Report.Verdict.VIOLATED, report.verdict());
+    }
+
+    /** Its provider looks once a minute whether it can rely on the lock, 1,440 times. */
+    @Test
+    void aProviderThatWaitsAllThroughALockOfADayComesToRest() {
+        Report report = MoneyExplorations.lock(Variant.of(ShippedTransactions.MONEY_LOCK))
+                .call("Consumer.lock(known, Provider, 100, 1, 87000000, [])")
+                .answer("next_lock", "{before known, signers [], alone_from 0, free 1000, witnesses [], line []}")
+                .answer("begins", "LATER")
+                .explore(BOUNDS);
+
+        assertNotEquals(Report.Verdict.VIOLATED, report.verdict(), () -> String.valueOf(report.counterexample()));
+        assertFalse(report.unreached().contains("Provider.WAITING"));
+        assertTrue(report.notices().keySet().stream().noneMatch(notice -> notice.startsWith("not known")));
+    }
+
+    /** The same walks violate the invariant without the rule, and nothing with it. */
+    private static void assertKeptBy(
+            String invariant,
+            ShippedTransactions transaction,
+            Function<Variant, Exploration> session,
+            String rule,
+            String without) {
+        assertNull(session.apply(Variant.of(transaction)).walk(100).counterexample());
+        Counterexample found = session.apply(Variant.of(transaction).with(rule, without))
+                .walk(100)
+                .counterexample();
+        assertEquals("invariant " + invariant, found == null ? "none" : found.violation().property());
+    }
+
+    @Test
+    void theInvariantsOfQueriesFailWithoutTheirRules() {
+        ShippedTransactions words = ShippedTransactions.WORDS;
+        assertKeptBy(
+                "OneVoiceEach",
+                words,
+                file -> MoneyExplorations.words(file).byzantine("Witness", 1, 2),
+                "and not CONTAINS(answered, message.sender)\n            and IS_ASKED",
+                "and IS_ASKED");
+        assertKeptBy(
+                "SilenceIsNoAnswer", words, MoneyExplorations::words, "when LENGTH(answered) > 0 else", "when tries >= 0 else");
+        assertKeptBy(
+                "PagesAreFew",
+                words,
+                file -> MoneyExplorations.words(file).set("PAGES_MAX", 1).duplicates(3),
+                "requester and pages <= PAGES_MAX",
+                "requester");
+    }
+
+    @Test
+    void theInvariantsOfAuditsFailWithoutTheirRules() {
+        ShippedTransactions evidence = ShippedTransactions.EVIDENCE;
+        assertKeptBy(
+                "OneAnswerEach",
+                evidence,
+                file -> MoneyExplorations.evidence(file).byzantine("Witness", 1, 2),
+                "CONTAINS(witnesses, message.sender)\n            and not CONTAINS(answered, message.sender)",
+                "CONTAINS(witnesses, message.sender)");
+        assertKeptBy(
+                "ProofOrNothing", evidence, MoneyExplorations::evidence, "culprits = []", "culprits = [subject]");
+    }
+
+    @Test
+    void theInvariantsOfHealthChecksFailWithoutTheirRules() {
+        ShippedTransactions health = ShippedTransactions.WITNESS_HEALTH;
+        assertKeptBy(
+                "OneAnswerEach",
+                health,
+                file -> MoneyExplorations.health(file).duplicates(2),
+                "and not CONTAINS(answered, message.sender)",
+                "");
+        assertKeptBy(
+                "SilentOrAnswered",
+                health,
+                MoneyExplorations::health,
+                "silent = FILTER(witnesses, w => not CONTAINS(answered, w))\n        gone",
+                "silent = IF silent == null THEN [] ELSE silent\n        gone");
     }
 }

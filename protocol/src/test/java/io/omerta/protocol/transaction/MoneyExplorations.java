@@ -103,8 +103,8 @@ final class MoneyExplorations {
                 .answer("receipt_keepers", members("Witness"));
     }
 
-    private static Exploration words() {
-        return of(ShippedTransactions.WORDS, Variant.of(ShippedTransactions.WORDS), "Witness")
+    static Exploration words(Variant variant) {
+        return of(ShippedTransactions.WORDS, variant, "Witness")
                 .call("Requester.query(known, " + members("Witness") + ", [known], [])")
                 .answer("own_words", "[]|[{lock known, paid 0, cap 100, counts true}]")
                 .call("Requester.fetch(known, Subject, Subject, known)")
@@ -113,8 +113,8 @@ final class MoneyExplorations {
                 .answer("hear_word", "true");
     }
 
-    private static Exploration evidence() {
-        return of(ShippedTransactions.EVIDENCE, Variant.of(ShippedTransactions.EVIDENCE), "Witness")
+    static Exploration evidence(Variant variant) {
+        return of(ShippedTransactions.EVIDENCE, variant, "Witness")
                 .call("Auditor.audit(known, Subject, " + members("Witness") + ", [Counterparty])")
                 .answer("held_locks", "[]")
                 .answer("held_closings", "[]")
@@ -123,8 +123,8 @@ final class MoneyExplorations {
                 .answer("contradictions", "[]|[{culprits [Subject], locks [], closings [], totals []}]");
     }
 
-    private static Exploration health() {
-        return of(ShippedTransactions.WITNESS_HEALTH, Variant.of(ShippedTransactions.WITNESS_HEALTH), "Witness")
+    static Exploration health(Variant variant) {
+        return of(ShippedTransactions.WITNESS_HEALTH, variant, "Witness")
                 .call("Owner.check(known, " + members("Witness") + ")")
                 .answer("last_lock", "known")
                 .answer("known_lock", "null")
@@ -138,9 +138,9 @@ final class MoneyExplorations {
         put(all, "00@2", "Witness", () -> lock(Variant.of(ShippedTransactions.MONEY_LOCK)));
         put(all, "01@2", "Meter", () -> metering().call("Consumer.stop(DONE)"));
         put(all, "02@2", "Witness", MoneyExplorations::closing);
-        put(all, "03@2", "Witness", MoneyExplorations::words);
-        put(all, "04@2", "Witness", MoneyExplorations::evidence);
-        put(all, "05@2", "Witness", MoneyExplorations::health);
+        put(all, "03@2", "Witness", () -> words(Variant.of(ShippedTransactions.WORDS)));
+        put(all, "04@2", "Witness", () -> evidence(Variant.of(ShippedTransactions.EVIDENCE)));
+        put(all, "05@2", "Witness", () -> health(Variant.of(ShippedTransactions.WITNESS_HEALTH)));
         all.put(
                 "00@2, a consumer with its own cabal",
                 lock(Variant.of(ShippedTransactions.MONEY_LOCK))
@@ -173,9 +173,9 @@ final class MoneyExplorations {
                     .ticks();
             case METERING -> metering();
             case CLOSING -> closing();
-            case WORDS -> words();
-            case EVIDENCE -> evidence();
-            case WITNESS_HEALTH -> health();
+            case WORDS -> words(Variant.of(transaction));
+            case EVIDENCE -> evidence(Variant.of(transaction));
+            case WITNESS_HEALTH -> health(Variant.of(transaction));
             default -> throw new IllegalArgumentException(transaction + " is not of version 2");
         };
     }
