@@ -71,10 +71,10 @@ class AgentRunsTest {
             strings = {
                 "agents/consumer",
                 "agents/provider",
-                "agents/witness",
-                "agents/coalition",
+                "version-1/witness",
+                "version-1/coalition",
                 "agents/departures",
-                "agents/bribery",
+                "version-1/bribery",
                 "version-1/consumer",
                 "version-1/departures",
                 "version-1/prompt-injection"
