@@ -99,9 +99,8 @@ final class LoneRuns {
 
     private boolean take(Expiry expiry) {
         expiry.isTaken = true;
-        Outcome outcome = actor.member
-                .machine()
-                .step(expiry.before, new MachineInput.Expired(expiry.timer), expiry.surroundings);
+        Outcome outcome =
+                actor.member.machine().step(expiry.before, new MachineInput.Expired(expiry.timer), expiry.surroundings);
         Map<Integer, Long> later = new TreeMap<>(expiry.moment.due());
         later.remove(expiry.timer);
         for (MachineEffect effect : outcome.effects()) {
@@ -132,7 +131,8 @@ final class LoneRuns {
         ChosenSurroundings host = reactions.surroundings(actor.member, drawn, Domains.NOW_MILLIS + next.getValue());
         Expiry expiry = new Expiry(configuration, moment, next.getKey(), next.getValue(), host, looks);
         run.addLast(expiry);
-        // Who comes back to the same without a look at the clock does so for ever. Who has looked may be waiting for a time.
+        // Who comes back to the same without a look at the clock does so for ever. Who has looked may be waiting for a
+        // time.
         Integer before = passed.put(expiry.timeless, looks);
         return before == null || before != looks;
     }

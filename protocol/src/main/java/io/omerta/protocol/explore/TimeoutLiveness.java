@@ -55,7 +55,8 @@ final class TimeoutLiveness {
 
     Rest of(ActorState actor) {
         Rest rest = rests.computeIfAbsent(
-                actor.number, unseen -> isAtRest(actor) ? Rest.COMES : new LoneRuns(reactions, actor).rest(expiriesMax));
+                actor.number,
+                unseen -> isAtRest(actor) ? Rest.COMES : new LoneRuns(reactions, actor).rest(expiriesMax));
         if (rest == Rest.UNKNOWN) {
             expiriesMax = EXPIRIES_AFTER_UNKNOWN_MAX;
         }

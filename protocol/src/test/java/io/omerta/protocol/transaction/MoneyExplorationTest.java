@@ -1,20 +1,20 @@
 package io.omerta.protocol.transaction;
 
-import java.util.function.Function;
-import io.omerta.protocol.explore.Counterexample;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.explore.Bounds;
+import io.omerta.protocol.explore.Counterexample;
 import io.omerta.protocol.explore.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** A few thousand states of locks and sessions of version 2; {@link ExplorationReport} goes further. */
@@ -98,7 +98,9 @@ class MoneyExplorationTest {
         Counterexample found = session.apply(Variant.of(transaction).with(rule, without))
                 .walk(100)
                 .counterexample();
-        assertEquals("invariant " + invariant, found == null ? "none" : found.violation().property());
+        assertEquals(
+                "invariant " + invariant,
+                found == null ? "none" : found.violation().property());
     }
 
     @Test
@@ -111,7 +113,11 @@ class MoneyExplorationTest {
                 "and not CONTAINS(answered, message.sender)\n            and IS_ASKED",
                 "and IS_ASKED");
         assertKeptBy(
-                "SilenceIsNoAnswer", words, MoneyExplorations::words, "when LENGTH(answered) > 0 else", "when tries >= 0 else");
+                "SilenceIsNoAnswer",
+                words,
+                MoneyExplorations::words,
+                "when LENGTH(answered) > 0 else",
+                "when tries >= 0 else");
         assertKeptBy(
                 "PagesAreFew",
                 words,
@@ -129,8 +135,7 @@ class MoneyExplorationTest {
                 file -> MoneyExplorations.evidence(file).byzantine("Witness", 1, 2),
                 "CONTAINS(witnesses, message.sender)\n            and not CONTAINS(answered, message.sender)",
                 "CONTAINS(witnesses, message.sender)");
-        assertKeptBy(
-                "ProofOrNothing", evidence, MoneyExplorations::evidence, "culprits = []", "culprits = [subject]");
+        assertKeptBy("ProofOrNothing", evidence, MoneyExplorations::evidence, "culprits = []", "culprits = [subject]");
     }
 
     @Test
