@@ -4,7 +4,6 @@ import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.SeededSampling;
 import io.omerta.protocol.gossip.Mark;
-import io.omerta.protocol.gossip.TokenBucket;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Belief;
@@ -14,7 +13,6 @@ import io.omerta.protocol.money.Hearsay;
 import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Opening;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
@@ -25,12 +23,8 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.ValueList;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,20 +39,6 @@ public final class MoneyNode {
 
     /** How long news waits for more, so that one message carries all of it. */
     public static final long NEWS_MILLIS = 300;
-
-    /** A gap of up to that long is none: it only adds to the time that news takes. */
-    private static final long GAP_SECONDS = 300;
-
-    /** Statements and messages that a neighbour may send in the long run, and at once. */
-    private static final int PER_SECOND = 1_000;
-
-    private static final int AT_ONCE = 10_000;
-
-    /** Who has told of so many new locks at once has more: the comparison goes on. */
-    private static final int MORE = 16;
-
-    /** What a statement costs a neighbour that no honest one sends. */
-    private static final int HOSTILITY_TOKENS = 50;
 
     private static final HashDomain DRAWS = HashDomain.of("omerta.money.draws");
 
@@ -76,15 +56,15 @@ public final class MoneyNode {
     private final Carrying carrying = new Carrying(this);
     private final LockSessions lockSessions = new LockSessions(this);
     private final Presence presence = new Presence();
-    private final TreeMap<PeerId, TokenBucket> rates = new TreeMap<>();
+    private final Exchange exchange;
+    private final Wakefulness wakefulness;
+    private final MoneyJournal journal;
     private final Promises promises;
     private final Dealings dealings;
     private final Evidence evidence;
     private @Nullable MoneyEffects effects;
     private long nowSeconds;
     private long foldedSeconds;
-    private long aliveSeconds = Long.MIN_VALUE / 2;
-    private boolean isAwake;
     private boolean isRestoring;
 
     public MoneyNode(NodeIdentity identity, MoneySetup setup, MoneyObserver observer) {
@@ -102,6 +82,9 @@ public final class MoneyNode {
         this.dealings = new Dealings(this);
         this.evidence = new Evidence(this);
         this.catchingUp = new CatchingUp(this, hearing);
+        this.exchange = new Exchange(this, spreading, observer);
+        this.wakefulness = new Wakefulness(this, observer);
+        this.journal = new MoneyJournal(this, hearing, wakefulness, promises, carrying, lockSessions);
     }
 
     // ---- What the host tells it
@@ -112,23 +95,27 @@ public final class MoneyNode {
     }
 
     /** Takes its past again, as the journal has it. What cannot be read is counted and passed over. */
-    public void start(List<byte[]> journal, long nowMillis) {
+    public void start(List<byte[]> entries, long nowMillis) {
         isRestoring = true;
-        for (byte[] entry : journal) {
+        for (byte[] entry : entries) {
             if (MoneyEntry.CODEC.parse(entry) instanceof Parsed.Read<MoneyEntry> read) {
-                restore(read.record());
+                // What is at risk has the time until when it is.
+                if (read.record().kind() != Kind.AT_RISK) {
+                    nowSeconds = Math.max(nowSeconds, read.record().seconds());
+                }
+                journal.restore(read.record());
             } else {
                 observer.refused(StatementRefusal.MALFORMED);
             }
         }
         isRestoring = false;
         // Whoever was away has not heard everything until then.
-        if (isAwake) {
-            sleep();
+        if (wakefulness.isAwake()) {
+            wakefulness.sleep();
         }
         at(nowMillis);
         carrying.look();
-        if (journal.isEmpty()) {
+        if (entries.isEmpty()) {
             setup.introducedMicros().forEach((name, micros) -> {
                 belief.deal(name, micros, nowSeconds);
                 write(new MoneyEntry(Kind.BELIEVED, nowSeconds, MoneyEntry.NOTHING, micros, List.of(name)));
@@ -136,49 +123,13 @@ public final class MoneyNode {
         }
     }
 
-    private void restore(MoneyEntry entry) {
-        // What is at risk has the time until when it is.
-        nowSeconds = entry.kind() == Kind.AT_RISK ? nowSeconds : Math.max(nowSeconds, entry.seconds());
-        switch (entry.kind()) {
-            case HEARD -> reader.parse(entry.statement().toByteArray()).ifPresent(statement -> {
-                hearing.restore(statement, entry.seconds());
-                if (entry.micros() > 0) {
-                    books.back(reader.id((Struct) statement.get(0)), entry.micros() == 1);
-                }
-            });
-            case OPENED -> {
-                if (OpeningForm.CODEC.parse(entry.statement()) instanceof Parsed.Read<Opening> read) {
-                    if (entry.seconds() > 0) {
-                        books.advance(entry.seconds());
-                    }
-                    hearing.open(read.record());
-                }
-            }
-            case RECALLED -> {
-                // It was written between two lives.
-                sleep();
-                reader.parse(entry.statement().toByteArray()).ifPresent(promises::recall);
-            }
-            case KEPT, BEGUN, WITNESSED, CLOSED -> promises.restore(entry);
-            case ADOPTED, CORRECTED -> catchingUp.restore(entry);
-            case CARRIED, WAS_CARRIED -> carrying.take(entry);
-            case BOUND -> lockSessions.restore(entry);
-            case ASLEEP -> sleep();
-            case AWAKE -> wake(entry.seconds());
-            case ALIVE -> aliveSeconds = entry.seconds();
-            default -> dealings.restore(entry);
-        }
-    }
-
     public void join(PeerId neighbour, long nowMillis) {
         at(nowMillis);
-        spreading.join(neighbour);
-        rates.putIfAbsent(neighbour, new TokenBucket(PER_SECOND, AT_ONCE, nowMillis));
+        exchange.join(neighbour, nowMillis);
     }
 
     public void leave(PeerId neighbour) {
-        spreading.leave(neighbour);
-        rates.remove(neighbour);
+        exchange.leave(neighbour);
     }
 
     /** A neighbour has sent a message. */
@@ -189,48 +140,7 @@ public final class MoneyNode {
     /** Like the other one. */
     public void receive(PeerId from, Parcel payload, long nowMillis) {
         at(nowMillis);
-        TokenBucket rate = rates.get(from);
-        if (rate == null || !rate.take(nowMillis)) {
-            observer.refused(StatementRefusal.OVER_RATE);
-            return;
-        }
-        if (!(StatementMessage.CODEC.parse(payload) instanceof Parsed.Read<StatementMessage> read)) {
-            rate.charge(HOSTILITY_TOKENS);
-            observer.refused(StatementRefusal.MALFORMED);
-            return;
-        }
-        StatementMessage message = read.record();
-        presence.heard(from, message.timeMillis() / 1000, nowSeconds);
-        if (message.isEmpty()) {
-            return;
-        }
-        int before = held.marks().size();
-        for (ByteString encoded : message.statements()) {
-            if (!rate.take(nowMillis)) {
-                observer.refused(StatementRefusal.OVER_RATE);
-                break;
-            }
-            if (hear(encoded) == Hearing.Result.REFUSED) {
-                rate.charge(HOSTILITY_TOKENS);
-            }
-        }
-        if (held.marks().size() - before >= MORE) {
-            send(from, spreading.comparison(nowMillis));
-        }
-        StatementMessage answer = spreading.answer(from, message, nowMillis);
-        if (!answer.isEmpty()) {
-            send(from, answer);
-        }
-    }
-
-    private Hearing.Result hear(ByteString encoded) {
-        Optional<Struct> statement = reader.parse(encoded.toByteArray());
-        if (statement.isEmpty()) {
-            observer.refused(StatementRefusal.MALFORMED);
-            return Hearing.Result.REFUSED;
-        }
-        catchingUp.offer(statement.get());
-        return hear(statement.get());
+        exchange.receive(from, payload, nowMillis);
     }
 
     /** Whether something waits to be announced: then {@link #announce} is due {@link #NEWS_MILLIS} later. */
@@ -247,17 +157,7 @@ public final class MoneyNode {
     public void tick(long nowMillis) {
         at(nowMillis);
         spreading.greet(nowMillis, this::send);
-        boolean isThere =
-                presence.isAwake(nowSeconds, companions(), peer -> belief.believedMicros(peer, nowSeconds) > 0);
-        if (isThere) {
-            if (!isAwake) {
-                write(MoneyEntry.of(Kind.AWAKE, nowSeconds, MoneyEntry.NOTHING));
-                wake(nowSeconds);
-                observer.awake(true);
-            }
-            aliveSeconds = nowSeconds;
-            write(MoneyEntry.of(Kind.ALIVE, nowSeconds, MoneyEntry.NOTHING));
-        }
+        wakefulness.tick();
         books.advance(nowSeconds);
         if (nowSeconds - foldedSeconds >= MoneyTerms.HOUR) {
             foldedSeconds = nowSeconds;
@@ -274,33 +174,6 @@ public final class MoneyNode {
         hearing.forget(nowSeconds);
     }
 
-    /** Of how many believed neighbours this peer must hear to be awake. */
-    private int companions() {
-        if (!setup.isSmall()) {
-            return setup.companions();
-        }
-        long believed = belief.known().stream()
-                .filter(peer -> !peer.equals(identity.peerId()) && belief.believedMicros(peer, nowSeconds) > 0)
-                .count();
-        return (int) Math.min(setup.companions(), believed);
-    }
-
-    private void wake(long seconds) {
-        if (isAwake) {
-            books.asleepFrom(aliveSeconds);
-        }
-        books.awakeFrom(seconds);
-        catchingUp.woke(seconds - Math.max(aliveSeconds, setup.fromMillis() / 1000));
-        aliveSeconds = seconds;
-        isAwake = true;
-    }
-
-    private void sleep() {
-        write(MoneyEntry.of(Kind.ASLEEP, aliveSeconds, MoneyEntry.NOTHING));
-        books.asleepFrom(aliveSeconds);
-        isAwake = false;
-    }
-
     /** Settles what is due. Time never goes back here, whatever the clock does. */
     public void advance(long nowMillis) {
         at(nowMillis);
@@ -308,11 +181,7 @@ public final class MoneyNode {
 
     private void at(long nowMillis) {
         nowSeconds = Math.max(nowSeconds, Math.floorDiv(nowMillis, 1000));
-        if (isAwake && nowSeconds - aliveSeconds > GAP_SECONDS) {
-            // What happened meanwhile was not heard: no hour may end before this is known.
-            sleep();
-            observer.awake(false);
-        }
+        wakefulness.noticeGap();
         books.advance(nowSeconds);
     }
 
@@ -335,47 +204,12 @@ public final class MoneyNode {
 
     /** A journal from which the same money is restored, without what nothing can follow from any more. */
     public List<byte[]> checkpoint() {
-        books.fold();
-        List<MoneyEntry> entries = new ArrayList<>();
-        for (long[] span : books.awakeSpans()) {
-            entries.add(MoneyEntry.of(Kind.AWAKE, span[0], MoneyEntry.NOTHING));
-            entries.add(MoneyEntry.of(Kind.ALIVE, Math.min(span[1], aliveSeconds), MoneyEntry.NOTHING));
-            if (span[1] <= aliveSeconds) {
-                entries.add(MoneyEntry.of(Kind.ASLEEP, span[1], MoneyEntry.NOTHING));
-            }
-        }
-        for (Held on : held.all()) {
-            if (books.isKnown(on.lock.id())) {
-                long backing = books.isBacked(on.lock.id())
-                        .map(isBacked -> isBacked ? 1L : 2L)
-                        .orElse(0L);
-                entries.add(
-                        new MoneyEntry(Kind.HEARD, on.heardSeconds, ByteString.of(on.statement), backing, List.of()));
-                on.claims.forEach(claim ->
-                        entries.add(MoneyEntry.of(Kind.HEARD, claim.heardSeconds(), ByteString.of(claim.statement()))));
-                if (on.adopted != null) {
-                    entries.add(on.adopted);
-                }
-            }
-        }
-        entries.sort(Comparator.comparingLong(MoneyEntry::seconds));
-        entries.addAll(promises.checkpoint());
-        entries.addAll(dealings.checkpoint());
-        entries.addAll(catchingUp.checkpoint());
-        entries.addAll(carrying.checkpoint());
-        entries.addAll(lockSessions.checkpoint());
-        List<byte[]> journal = new ArrayList<>();
-        for (Opening opening : books.openings()) {
-            ByteString encoded = ByteString.of(OpeningForm.CODEC.encode(opening));
-            journal.add(MoneyEntry.CODEC.encode(MoneyEntry.of(Kind.OPENED, 0, encoded)));
-        }
-        entries.forEach(entry -> journal.add(MoneyEntry.CODEC.encode(entry)));
-        return journal;
+        return journal.checkpoint();
     }
 
     /** Whether this peer hears all there is to hear. */
     public boolean isAwake() {
-        return isAwake;
+        return wakefulness.isAwake();
     }
 
     /** How many statements of others wait until they may count. */
@@ -401,19 +235,8 @@ public final class MoneyNode {
                 .orElseGet(this::candidates);
     }
 
-    /**
-     * Five who answer: neighbours that were always there, then others that are believed, have missed no check and are mostly there.
-     * None if there are not so many: then the next lock needs nobody's signature, and is believed for its owner's sake alone.
-     */
     List<PeerId> candidates() {
-        LinkedHashSet<PeerId> candidates = new LinkedHashSet<>(presence.reliable(nowSeconds));
-        belief.mostBelieved(nowSeconds).stream()
-                .filter(peer -> presence.answers(peer) && presence.isMostlyThere(peer, nowSeconds))
-                .forEach(candidates::add);
-        candidates.remove(identity.peerId());
-        return candidates.size() < MoneyLock.CABAL
-                ? List.of()
-                : candidates.stream().limit(MoneyLock.CABAL).toList();
+        return presence.candidates(identity.peerId(), belief.mostBelieved(nowSeconds), nowSeconds);
     }
 
     /** What this peer should ask now of those that it believes; to be called after each tick. Empty if it has missed nothing. */
@@ -422,7 +245,7 @@ public final class MoneyNode {
     }
 
     Jury jury() {
-        return Jury.of(identity.peerId(), belief, companions(), nowSeconds);
+        return Jury.of(identity.peerId(), belief, wakefulness.companions(), nowSeconds);
     }
 
     /** False of a neighbour that is silent. */
@@ -523,7 +346,7 @@ public final class MoneyNode {
         }
     }
 
-    private void send(PeerId to, StatementMessage message) {
+    void send(PeerId to, StatementMessage message) {
         send(to, StatementMessage.CODEC.parcel(message));
     }
 

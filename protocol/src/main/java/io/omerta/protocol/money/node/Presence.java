@@ -1,8 +1,10 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -113,5 +115,20 @@ final class Presence {
         });
         reliable.sort(Comparator.comparingLong(Known::firstSeconds));
         return reliable.stream().map(Known::peer).toList();
+    }
+
+    /**
+     * Five who answer: neighbours that were always there, then others that are believed, have missed no check and are mostly there.
+     * None if there are not so many: then the next lock needs nobody's signature, and is believed for its owner's sake alone.
+     */
+    List<PeerId> candidates(PeerId self, List<PeerId> believed, long nowSeconds) {
+        LinkedHashSet<PeerId> candidates = new LinkedHashSet<>(reliable(nowSeconds));
+        believed.stream()
+                .filter(peer -> answers(peer) && isMostlyThere(peer, nowSeconds))
+                .forEach(candidates::add);
+        candidates.remove(self);
+        return candidates.size() < MoneyLock.CABAL
+                ? List.of()
+                : candidates.stream().limit(MoneyLock.CABAL).toList();
     }
 }
