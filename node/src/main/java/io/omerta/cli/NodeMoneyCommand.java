@@ -48,6 +48,9 @@ final class NodeMoneyCommand implements Callable<Integer> {
     @Option(names = "--without-absent", description = "Make that list although the chains of some members are missing.")
     private boolean withoutAbsent;
 
+    @Option(names = "--without-open", description = "Make that list although sessions of version 1 are not settled.")
+    private boolean withoutOpen;
+
     @Mixin
     private NodeFolderOptions node;
 
@@ -90,7 +93,8 @@ final class NodeMoneyCommand implements Callable<Integer> {
                 .createObjectNode()
                 .put("command", "carry")
                 .put("hours", hours)
-                .put("without_absent", withoutAbsent);
+                .put("without_absent", withoutAbsent)
+                .put("without_open", withoutOpen);
         long escrows = NodeAskCommand.answer(node.folder(), request)
                 .path("escrows_micros")
                 .asLong();

@@ -3,6 +3,8 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.ledger.Escrow;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.peer.Peer;
@@ -15,17 +17,19 @@ import java.util.stream.Collectors;
 final class FirstBalances {
 
     private static final long HOURS_MAX = 30 * 24;
+    private static final int NAMED_MAX = 5;
 
     private record Seen(
-            SortedMap<PeerId, Long> changesMicros, List<PeerId> absent, long escrowsMicros, long nowSeconds) {}
+            SortedMap<PeerId, Long> changesMicros, List<PeerId> absent, List<Escrow> open, long nowSeconds) {}
 
     private FirstBalances() {}
 
     /**
      * @param hours until the list counts
      * @param withoutAbsent whether it is made although chains are missing
+     * @param withoutOpen whether it is made although sessions of version 1 are not settled; their providers get nothing by it
      */
-    static ObjectNode list(RunningNode node, long hours, boolean withoutAbsent) {
+    static ObjectNode list(RunningNode node, long hours, boolean withoutAbsent, boolean withoutOpen) {
         NetworkTerms terms = node.folder().networkTerms();
         NetworkTerms.Metered metered = terms.metered();
         if (metered == null || terms.grantsMicros().isEmpty()) {
@@ -41,6 +45,17 @@ final class FirstBalances {
                             + seen.absent().stream().map(node.names()::text).collect(Collectors.joining(", "))
                             + ", so what they have paid may be missing; try again when they are connected, or add --without-absent");
         }
+        if (!seen.open().isEmpty() && !withoutOpen) {
+            throw new NodeRefusedException("sessions of version 1 are not settled yet ("
+                    + seen.open().stream()
+                            .limit(NAMED_MAX)
+                            .map(escrow -> Amount.text(escrow.micros()) + " credits of "
+                                    + node.names().text(escrow.consumer()) + " for "
+                                    + node.names().text(escrow.provider()))
+                            .collect(Collectors.joining(", "))
+                    + (seen.open().size() > NAMED_MAX ? ", and " + (seen.open().size() - NAMED_MAX) + " more" : "")
+                    + "), so their providers would get nothing; try again when they have ended, or add --without-open");
+        }
         long from = Math.max(
                 seen.nowSeconds() + hours * MoneyTerms.HOUR, metered.carried().fromSeconds() + 1);
         AgreedTerms.replace(
@@ -50,7 +65,11 @@ final class FirstBalances {
                         metered.parameters(),
                         metered.accountsMicros(),
                         new CarriedBalances(from, seen.changesMicros())));
-        return new JsonMapper().createObjectNode().put("escrows_micros", seen.escrowsMicros());
+        return new JsonMapper()
+                .createObjectNode()
+                .put(
+                        "escrows_micros",
+                        seen.open().stream().mapToLong(Escrow::micros).sum());
     }
 
     private static Seen seen(Peer peer, NetworkTerms terms) {
@@ -63,7 +82,7 @@ final class FirstBalances {
         return new Seen(
                 changes,
                 absent,
-                peer.settledIncomes().totals().escrowsMicros(),
+                List.copyOf(peer.settledIncomes().openEscrows().values()),
                 peer.money().orElseThrow().books().nowSeconds());
     }
 }

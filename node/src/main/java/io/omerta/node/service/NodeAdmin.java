@@ -55,7 +55,8 @@ final class NodeAdmin implements AdminSocket.Handler {
             case "carry" -> FirstBalances.list(
                     node,
                     request.path("hours").asLong(),
-                    request.path("without_absent").asBoolean());
+                    request.path("without_absent").asBoolean(),
+                    request.path("without_open").asBoolean());
             case "pay" -> new NodeMoney(node)
                     .pay(
                             peer(request.path("peer").asText()),

@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import io.omerta.node.identity.InviteLink;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -28,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -122,11 +125,11 @@ class FirstVersionTest {
                     .findFirst()
                     .orElseThrow();
             assertTrue(new NodeMoney(node).wallet().has("version_1"));
-            String refusal =
-                    String.valueOf(assertThrows(NodeRefusedException.class, () -> FirstBalances.list(node, 0, false))
+            String refusal = String.valueOf(
+                    assertThrows(NodeRefusedException.class, () -> FirstBalances.list(node, 0, false, false))
                             .getMessage());
             assertTrue(refusal.startsWith("this node lacks the chains of "), refusal);
-            FirstBalances.list(node, 0, true);
+            FirstBalances.list(node, 0, true, false);
         }
         NetworkTerms.Metered before =
                 Objects.requireNonNull(provider.networkTerms().metered());
@@ -142,6 +145,30 @@ class FirstVersionTest {
                 assertEquals(paid, change(node, (PeerId) field(settlement, "provider")));
                 assertEquals(-paid - burnt, change(node, (PeerId) field(settlement, "consumer")));
             }
+        }
+    }
+
+    /** The consumer's folder as it was in the middle of its session. */
+    @Test
+    void noListIsMadeWhileASessionIsUnsettledUnlessTheOperatorSaysSo() throws IOException {
+        Path consumer = temporary.resolve("session/node-1");
+        byte[] journal = Files.readAllBytes(consumer.resolve("journal"));
+        int settling = new String(journal, StandardCharsets.ISO_8859_1).indexOf("SETTLEMENT_RESULT");
+        Files.write(consumer.resolve("journal"), Arrays.copyOf(journal, settling));
+        NodeFolder folder = new NodeFolder(consumer);
+
+        try (RunningNode node = start(folder)) {
+            String refusal = String.valueOf(
+                    assertThrows(NodeRefusedException.class, () -> FirstBalances.list(node, 0, true, false))
+                            .getMessage());
+            assertTrue(refusal.startsWith("sessions of version 1 are not settled yet ("), refusal);
+            assertEquals(CarriedBalances.NONE, AgreedTerms.carried(folder));
+
+            assertTrue(FirstBalances.list(node, 0, true, true)
+                            .path("escrows_micros")
+                            .asLong()
+                    > 0);
+            assertNotEquals(CarriedBalances.NONE, AgreedTerms.carried(folder));
         }
     }
 

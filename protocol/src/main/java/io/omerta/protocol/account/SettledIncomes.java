@@ -160,6 +160,11 @@ public final class SettledIncomes implements Incomes {
         return holdings;
     }
 
+    /** Escrows that are neither settled nor released, by session. */
+    public SortedMap<Hash, Escrow> openEscrows() {
+        return new TreeMap<>(ledger.escrows());
+    }
+
     /** Where the money is that was granted, by what this node knows. */
     public Totals totals() {
         return ledger.totals();
