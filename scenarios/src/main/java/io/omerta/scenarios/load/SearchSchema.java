@@ -72,7 +72,7 @@ final class SearchSchema {
             ChoiceSchema.of(SearchMethod.class),
             "evolution",
             "bandit: few points with much noise, tried again and again; cross-entropy or evolution: many settings;"
-                    + " best-response: several players, until none wants to change.");
+                    + " best-response: several players, until none wants to change; climbing: few runs, near the scenario as it is.");
     private static final Key<Long> RUNS = Key.withDefault(
             "runs", new IntegerSchema(1, 1_000_000), "100", "Budget: runs of the scenario with all its replications.");
 

@@ -197,7 +197,7 @@ final class AttackJudgement {
                 .orElse(1);
         return tries > 1
                 ? String.format(
-                        Locale.ROOT, ", over choices: each seed is the worst of %.0f attacks tried on it", tries)
+                        Locale.ROOT, ", over choices: each seed is the worst that a search of %.0f tries found", tries)
                 : "";
     }
 

@@ -2,6 +2,7 @@ package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.agents.node.Agents;
+import io.omerta.sim.agents.search.WorstChoices;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.fault.Fault;
@@ -9,6 +10,7 @@ import io.omerta.sim.network.fault.FaultInjector;
 import io.omerta.sim.network.fault.ProcessFault;
 import io.omerta.sim.network.observe.NetworkFindings;
 import io.omerta.sim.network.overlay.Overlay;
+import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.session.SessionWorkload;
 import io.omerta.sim.network.session.owner.OwnerChoice;
 import io.omerta.sim.network.workload.ModelledWorkload;
@@ -61,8 +63,10 @@ final class MeshModel implements ReplicationModel {
                     .anyMatch(fault -> fault instanceof Fault.Crash || fault instanceof ProcessFault);
             return new SessionWorkload(sessions, mesh.recovery(), network, overlay, streams, owners, nodesMayRestart);
         }
-        return ((ModelledWorkload) mesh.workload())
-                .model(new WorkloadContext(network, overlay, streams, mesh.faults()));
+        WorkloadContext context = new WorkloadContext(network, overlay, streams, mesh.faults());
+        return mesh.workload() instanceof PaymentsSpec payments
+                ? payments.model(context, WorstChoices::of)
+                : ((ModelledWorkload) mesh.workload()).model(context);
     }
 
     Network network() {

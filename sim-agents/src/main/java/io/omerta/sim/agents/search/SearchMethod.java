@@ -180,7 +180,40 @@ public enum SearchMethod {
             }
             return point;
         }
+    },
+
+    /**
+     * Climbing, the (1+1) evolution strategy: begins with the scenario as it is, gives some settings other values, and goes on from
+     * there unless that is worse. For a good beginning and a budget too small for a population.
+     */
+    CLIMBING {
+        @Override
+        public @Nullable Point search(
+                SearchSpace space, List<Integer> players, Experiment experiment, RandomStream stream) {
+            Point best = space.first();
+            Double most = experiment.value(best, 0);
+            while (most != null && !experiment.isComplete()) {
+                Point next = best;
+                for (int setting = 0; setting < space.sizes().size(); setting++) {
+                    if (stream.nextInt(Math.max(CHANGED + 1, space.sizes().size())) < CHANGED) {
+                        next = next.with(setting, stream.nextInt(space.sizes().get(setting)));
+                    }
+                }
+                Double value = experiment.value(next, 0);
+                if (value == null) {
+                    return null;
+                }
+                if (value >= most) {
+                    best = next;
+                    most = value;
+                }
+            }
+            return null;
+        }
     };
+
+    /** Settings that one step of climbing changes, on average. */
+    private static final int CHANGED = 2;
 
     private static final int MOST_ARMS = 64;
     private static final int GENERATION = 16;

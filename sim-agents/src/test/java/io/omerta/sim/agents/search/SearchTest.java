@@ -46,7 +46,7 @@ class SearchTest {
 
     /** 600 of 32,768 points: a search that only guesses succeeds with probability 0.02, and eight times hardly ever. */
     @ParameterizedTest
-    @EnumSource(names = {"CROSS_ENTROPY", "EVOLUTION"})
+    @EnumSource(names = {"CROSS_ENTROPY", "EVOLUTION", "CLIMBING"})
     void theSummitIsFoundWithoutTryingEverything(SearchMethod method) {
         List<Setting> settings = new ArrayList<>();
         for (String key : List.of("a", "b", "c", "d", "e")) {

@@ -186,8 +186,8 @@ final class AttackMovesSchema {
             "tries",
             new IntegerSchema(1, 100_000),
             "1",
-            "How many attacks are thought through in each replication: times are moved, and locks drawn anew, in the"
-                    + " very world that is attacked. The worst of them is carried out.");
+            "Budget of a search in each replication, that of \"omerta search\" with the method climbing: times and amounts are"
+                    + " changed, and locks drawn anew, in the very world that is attacked. The worst attack is carried out.");
 
     static final Key<AttackSpec> ATTACK = Key.withDefault(
             "attack",

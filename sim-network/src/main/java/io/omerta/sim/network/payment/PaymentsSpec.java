@@ -53,8 +53,13 @@ public record PaymentsSpec(
 
     @Override
     public ReplicationModel model(WorkloadContext context) {
+        return model(context, AttackSearch.NONE);
+    }
+
+    /** With an attacker who may try several attacks. */
+    public ReplicationModel model(WorkloadContext context, AttackSearch search) {
         return new PaymentsWorkload(
-                this, context.network().kernel(), context.network().population(), context.streams());
+                this, context.network().kernel(), context.network().population(), context.streams(), search);
     }
 
     @Override

@@ -74,30 +74,19 @@ public final class PaymentsWorkload implements ReplicationModel {
     private int strangers;
     private boolean finished;
 
-    public PaymentsWorkload(PaymentsSpec spec, EventKernel kernel, NodePopulation nodes, RandomStreams streams) {
-        this(spec, kernel, nodes, streams, null);
+    /** @param search finds the worst attack, if the specification asks for more than one try */
+    public PaymentsWorkload(
+            PaymentsSpec spec, EventKernel kernel, NodePopulation nodes, RandomStreams streams, AttackSearch search) {
+        this(spec, kernel, nodes, streams, () -> new AttackChoices(spec, nodes, streams).worst(search));
     }
 
-    private static List<AttackSpec.Move> attack(PaymentsSpec spec, NodePopulation nodes, RandomStreams streams) {
-        AttackSpec attack = spec.attack();
-        DrawnAttack drawn = attack.drawnMoves() == 0
-                ? null
-                : new DrawnAttack(
-                        attack,
-                        IntStream.range(0, nodes.nodes()).mapToObj(nodes::id).toList(),
-                        spec.news().withinSeconds(),
-                        streams.stream("payments.attack"));
-        List<AttackSpec.Move> first = drawn == null ? attack.moves() : drawn.moves();
-        return attack.tries() == 1 ? first : new WorstAttack(spec, nodes, streams).moves(first, attack.tries(), drawn);
-    }
-
-    /** @param planned moves of the attacker, or null for those that the specification asks for */
+    /** @param plan moves of the attacker */
     PaymentsWorkload(
             PaymentsSpec spec,
             EventKernel kernel,
             NodePopulation nodes,
             RandomStreams streams,
-            @Nullable List<AttackSpec.Move> planned) {
+            Supplier<List<AttackSpec.Move>> plan) {
         this.spec = spec;
         this.kernel = kernel;
         List<String> ids = IntStream.range(0, nodes.nodes()).mapToObj(nodes::id).toList();
@@ -106,7 +95,7 @@ public final class PaymentsWorkload implements ReplicationModel {
         this.awake = new AwakeTimes(spec.peers().naps(), ids.size(), endSeconds - 2 * DAY, streams);
         this.society = new Society(spec, ids.size(), names, awake, streams);
         this.news = new NewsTimes(spec.news(), awake, ids.size(), streams.stream("payments.news"));
-        this.plan = () -> planned == null ? attack(spec, nodes, streams) : planned;
+        this.plan = plan;
         this.attack = new AttackStatements(moves, 0, names, society.peers());
         this.findings = new PaymentFindings(spec, society, names);
         this.purchases = streams.stream("payments.purchases");

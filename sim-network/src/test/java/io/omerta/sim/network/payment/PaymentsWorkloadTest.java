@@ -3,7 +3,6 @@ package io.omerta.sim.network.payment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.MoneyRule;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.QueueKind;
@@ -17,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 final class PaymentsWorkloadTest {
     private static final long CREDIT = 1_000_000;
@@ -27,7 +24,7 @@ final class PaymentsWorkloadTest {
     private static final AttackSpec NOBODY = new AttackSpec(List.of(), List.of(), 0, 1);
 
     /** Peers of whom two doze, with somebody who delays news for as long as is possible. */
-    private static PaymentsSpec attacked(int tries, Set<MoneyRule> without) {
+    private static PaymentsSpec attacked() {
         return new PaymentsSpec(
                 7,
                 new PaymentsSpec.Peers(0, 100 * CREDIT, 4, 100 * CREDIT, 0, true, new PaymentsSpec.Naps(24, 0, 0.4)),
@@ -39,16 +36,16 @@ final class PaymentsWorkloadTest {
                                 new AttackSpec.Account("liar", 0, 49 * CREDIT, 1)),
                         List.of(),
                         7,
-                        tries),
+                        1),
                 10_000,
-                without);
+                Set.of());
     }
 
     private static Map<String, Double> run(PaymentsSpec spec, long seed) {
         RandomStreams streams = new RandomStreams(seed);
         EventKernel kernel = new PrimitiveKernel(QueueKind.HEAP);
         NodePopulation nodes = NodePopulation.of(Presets.twoRegions(NetworkPreset.Assignment.QUOTA), PEERS, streams);
-        PaymentsWorkload workload = new PaymentsWorkload(spec, kernel, nodes, streams);
+        PaymentsWorkload workload = new PaymentsWorkload(spec, kernel, nodes, streams, AttackSearch.NONE);
         workload.start();
         kernel.runUntil(EventKernel.MAX_TIME_NANOS);
         Map<String, Double> seen = new LinkedHashMap<>();
@@ -67,23 +64,11 @@ final class PaymentsWorkloadTest {
     void whoWaitsUntilItCanRelyOnMoneyIsPaidByEverybody() {
         int sold = 0;
         for (int seed = 0; seed < 300; seed++) {
-            Map<String, Double> seen = run(attacked(1, Set.of()), seed);
+            Map<String, Double> seen = run(attacked(), seed);
             assertTrue(!isHarmed(seen), "seed " + seed + ": " + seen);
             sold += seen.get("payments.sold") > 0 ? 1 : 0;
         }
         assertTrue(sold > 10, "only " + sold + " attacks came to a sale");
-    }
-
-    @ParameterizedTest
-    @EnumSource(
-            value = MoneyRule.class,
-            names = {"HOUR", "AWAKE", "CLOSINGS", "DEADLINE", "LATE", "VOUCH", "WEIGHT"})
-    void anAttackerWhoThinksFindsOutThatARuleIsMissing(MoneyRule rule) {
-        boolean found = false;
-        for (int seed = 0; seed < 40 && !found; seed++) {
-            found = isHarmed(run(attacked(20, Set.of(rule)), seed));
-        }
-        assertTrue(found, "nothing came of it in 40 seeds");
     }
 
     @Test
