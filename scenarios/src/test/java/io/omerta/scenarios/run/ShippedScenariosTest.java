@@ -52,7 +52,7 @@ class ShippedScenariosTest {
     /** The control: what is compared above depends on what is run. */
     @Test
     void anotherSeedGivesOtherTraces() throws IOException {
-        Path file = files().get(0);
+        Path file = Path.of("version-1", "bribery.yaml");
         List<String> other = new ArrayList<>(scaling(file));
         other.add("seed=2");
 
