@@ -29,14 +29,14 @@ record HeardCompute(Heard heard, ComputePort port) implements ComputePort {
     }
 
     @Override
-    public boolean hasRoom(PeerId consumer, long untilMillis) {
-        return truth(() -> port.hasRoom(consumer, untilMillis));
+    public boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
+        return truth(() -> port.hasRoom(session, consumer, untilMillis));
     }
 
     @Override
-    public OptionalLong hourlyMicros(PeerId consumer) {
+    public OptionalLong hourlyMicros(Hash session, PeerId consumer) {
         byte[] answer = heard.hear(() -> {
-            OptionalLong price = port.hourlyMicros(consumer);
+            OptionalLong price = port.hourlyMicros(session, consumer);
             return price.isEmpty()
                     ? new byte[0]
                     : ByteBuffer.allocate(Long.BYTES).putLong(price.getAsLong()).array();

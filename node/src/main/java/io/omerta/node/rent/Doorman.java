@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 
 /**
  * Turns away the first message of a lock that this node would not serve, so that nobody's money is bound for a machine that
- * never comes. The first version of the transactions has no question for that; who asks, waits for half a minute.
+ * never comes. The first version of the transactions has no question for that, and the second none about the amount; who asks,
+ * waits for half a minute at most.
  */
 class Doorman implements LinkListener {
     /** Says why a lock is refused, or gives an empty text. */
@@ -24,24 +25,34 @@ class Doorman implements LinkListener {
         String refusal(PeerId from, Hash session, long amountMicros, long microsPerHour);
     }
 
-    private static final byte[] INTENT = "LOCK_INTENT".getBytes(StandardCharsets.US_ASCII);
+    /** The same for a lock of the second version, whose price the provider names itself. */
+    interface AmountRule {
+        String refusal(PeerId from, Hash session, long amountMicros);
+    }
+
+    private static final String INTENT = "LOCK_INTENT";
+    private static final String REQUEST = "LOCK_REQUEST";
+    private static final byte[] INTENT_BYTES = INTENT.getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] REQUEST_BYTES = REQUEST.getBytes(StandardCharsets.US_ASCII);
 
     /** Within the header, which every message begins with. */
     private static final int SEARCHED_BYTES = 160;
 
     private final LinkListener next;
     private final Rule rule;
+    private final AmountRule amountRule;
     private final Consumer<String> log;
 
-    Doorman(LinkListener next, Rule rule, Consumer<String> log) {
+    Doorman(LinkListener next, Rule rule, AmountRule amountRule, Consumer<String> log) {
         this.next = next;
         this.rule = rule;
+        this.amountRule = amountRule;
         this.log = log;
     }
 
     @Override
     public void received(PeerId from, byte[] message) {
-        String refusal = mayBeIntent(message) ? refusal(from, message) : "";
+        String refusal = mayBe(INTENT_BYTES, message) || mayBe(REQUEST_BYTES, message) ? refusal(from, message) : "";
         if (refusal.isEmpty()) {
             next.received(from, message);
         } else {
@@ -50,9 +61,9 @@ class Doorman implements LinkListener {
     }
 
     /** Most messages are something else, and need not be decoded twice. */
-    private static boolean mayBeIntent(byte[] message) {
-        for (int at = 0; at < Math.min(SEARCHED_BYTES, message.length - INTENT.length); at++) {
-            if (message[at] == INTENT[0] && Arrays.equals(message, at, at + INTENT.length, INTENT, 0, INTENT.length)) {
+    private static boolean mayBe(byte[] name, byte[] message) {
+        for (int at = 0; at < Math.min(SEARCHED_BYTES, message.length - name.length); at++) {
+            if (message[at] == name[0] && Arrays.equals(message, at, at + name.length, name, 0, name.length)) {
                 return true;
             }
         }
@@ -62,15 +73,24 @@ class Doorman implements LinkListener {
     private String refusal(PeerId from, byte[] message) {
         Envelope envelope = Frame.envelope(message);
         if (envelope == null
-                || !envelope.header().transaction().equals(ShippedTransactions.ESCROW_LOCK.id())
-                || !envelope.header().message().equals("LOCK_INTENT")
                 || !(new CanonicalDecoder().decode(envelope.body()) instanceof Decoded.Accepted accepted)
-                || !(accepted.value() instanceof Struct intent)
-                || !(intent.get("amount") instanceof Value.Int amount)
-                || !(intent.get("hourly_rate") instanceof Value.Int rate)) {
+                || !(accepted.value() instanceof Struct lock)
+                || !(lock.get("amount") instanceof Value.Int amount)) {
             return "";
         }
-        return rule.refusal(from, envelope.header().session(), amount.value(), rate.value());
+        Hash session = envelope.header().session();
+        if (is(envelope, ShippedTransactions.MONEY_LOCK.id(), REQUEST)) {
+            return amountRule.refusal(from, session, amount.value());
+        }
+        return is(envelope, ShippedTransactions.ESCROW_LOCK.id(), INTENT)
+                        && lock.get("hourly_rate") instanceof Value.Int rate
+                ? rule.refusal(from, session, amount.value(), rate.value())
+                : "";
+    }
+
+    private static boolean is(Envelope envelope, String transaction, String message) {
+        return envelope.header().transaction().equals(transaction)
+                && envelope.header().message().equals(message);
     }
 
     @Override

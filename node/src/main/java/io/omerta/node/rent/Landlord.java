@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -34,6 +35,10 @@ public final class Landlord implements AutoCloseable {
     /** A lock must cover so much, or the machine would hardly be up. */
     static final long SECONDS_MIN = 600;
 
+    /** A lock outlasts its machine's hours by the time to boot, and by what clocks may differ. */
+    private static final long BEYOND_HOURS_MILLIS = MeteredPayment.START_MILLIS + 120_000;
+
+    private static final String TOO_SHORT = "it pays for less than ten minutes";
     private static final long HOUR_SECONDS = 3_600;
     private static final long RATE_MAX = 10_000_000_000_000L;
 
@@ -46,6 +51,7 @@ public final class Landlord implements AutoCloseable {
     private static final class Promise {
         final Order order;
         final long microsPerHour;
+        final long hours;
         volatile long until;
         final long began = System.nanoTime();
         volatile long fetchedBytes;
@@ -62,9 +68,10 @@ public final class Landlord implements AutoCloseable {
             return !used && trouble.isEmpty();
         }
 
-        Promise(Order order, long microsPerHour) {
+        Promise(Order order, OfferTerms offered) {
             this.order = order;
-            this.microsPerHour = microsPerHour;
+            this.microsPerHour = offered.microsPerHour();
+            this.hours = offered.hours();
             this.until = System.nanoTime() + PROMISE_NANOS;
         }
     }
@@ -196,7 +203,7 @@ public final class Landlord implements AutoCloseable {
         if (!refusal.isEmpty()) {
             return Note.refusal(refusal);
         }
-        Promise promise = new Promise(order, offered.microsPerHour());
+        Promise promise = new Promise(order, offered);
         promises.put(session, promise);
         try {
             fetching.execute(() -> fetch(promise));
@@ -306,9 +313,8 @@ public final class Landlord implements AutoCloseable {
      * @return why not, or an empty text
      */
     public synchronized String refusesLock(PeerId from, Hash session, long amountMicros, long microsPerHour) {
-        forgetOld();
-        Promise promise = promises.get(session);
-        if (promise == null || !promise.order.consumer().equals(from)) {
+        Promise promise = promise(session, from);
+        if (promise == null) {
             return "no machine is reserved for it";
         }
         if (microsPerHour < promise.microsPerHour) {
@@ -319,18 +325,37 @@ public final class Landlord implements AutoCloseable {
             return "nobody pays so much";
         }
         if (amountMicros < Credits.price(microsPerHour, SECONDS_MIN)) {
-            return "it pays for less than ten minutes";
+            return TOO_SHORT;
         }
         promise.paidSeconds = (long) (amountMicros / (double) microsPerHour * HOUR_SECONDS);
         return promise.trouble;
     }
 
-    /** Whether a machine was promised to a consumer that it has not got yet. */
-    public synchronized boolean awaits(PeerId consumer) {
+    private @Nullable Promise promise(Hash session, PeerId consumer) {
         forgetOld();
-        return promises.values().stream()
-                .anyMatch(
-                        promise -> promise.isOpen() && promise.order.consumer().equals(consumer));
+        Promise promise = promises.get(session);
+        return promise != null && promise.order.consumer().equals(consumer) ? promise : null;
+    }
+
+    /** Why so little is not worth the machine that was promised for a session, or an empty text. */
+    synchronized String refusesAmount(PeerId from, Hash session, long amountMicros) {
+        Promise promise = promise(session, from);
+        return promise != null && amountMicros < Credits.price(promise.microsPerHour, SECONDS_MIN) ? TOO_SHORT : "";
+    }
+
+    /** Whether the machine that was promised for this very session can still be made, for a lock that lasts so long. */
+    synchronized boolean awaits(Hash session, PeerId consumer, long lastingMillis) {
+        Promise promise = promise(session, consumer);
+        return promise != null
+                && promise.isOpen()
+                && promise.ready
+                && lastingMillis <= promise.hours * HOUR_SECONDS * 1_000 + BEYOND_HOURS_MILLIS;
+    }
+
+    /** What an hour cost when the machine of a session was promised: a price that has changed since is for others. */
+    synchronized OptionalLong promisedPrice(Hash session, PeerId consumer) {
+        Promise promise = promise(session, consumer);
+        return promise == null ? OptionalLong.empty() : OptionalLong.of(promise.microsPerHour);
     }
 
     /** The sessions of version 1 whose machines have run for as long as was paid for. */

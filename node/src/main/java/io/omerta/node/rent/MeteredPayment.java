@@ -32,7 +32,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     private static final long HOUR_MILLIS = 3_600_000;
 
     /** What a machine may need to come up, beyond what it is used. */
-    private static final long START_MILLIS = 600_000;
+    static final long START_MILLIS = 600_000;
 
     private static final String AWAITING_MACHINE = "AWAITING_MACHINE";
     private static final String METERED = "METERED";

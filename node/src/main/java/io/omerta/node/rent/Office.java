@@ -135,7 +135,7 @@ public final class Office implements ComputePort, AutoCloseable {
 
     /** Hears what a link tells another listener, and turns away locks that would not be served. */
     public LinkListener before(LinkListener next) {
-        return new Doorman(next, this::refusesLock, setup.log()) {
+        return new Doorman(next, this::refusesLock, this::refusesAmount, setup.log()) {
             @Override
             public void joined(PeerId peer) {
                 tunnels.connected(peer, true);
@@ -158,6 +158,10 @@ public final class Office implements ComputePort, AutoCloseable {
             return "it pays nothing";
         }
         return landlord == null ? "" : landlord.refusesLock(from, session, amountMicros, microsPerHour);
+    }
+
+    private String refusesAmount(PeerId from, Hash session, long amountMicros) {
+        return landlord == null ? "" : landlord.refusesAmount(from, session, amountMicros);
     }
 
     /**
@@ -219,7 +223,7 @@ public final class Office implements ComputePort, AutoCloseable {
         }
     }
 
-    private byte[] answered(PeerId from, byte[] content) {
+    byte[] answered(PeerId from, byte[] content) {
         Note question = Note.read(content);
         if (question == null) {
             return Note.refusal("this is no question").encode();
@@ -263,13 +267,15 @@ public final class Office implements ComputePort, AutoCloseable {
     }
 
     @Override
-    public boolean hasRoom(PeerId consumer, long untilMillis) {
-        return rentals != null && (landlord == null || landlord.awaits(consumer));
+    public boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
+        return rentals != null
+                && (landlord == null || landlord.awaits(session, consumer, untilMillis - System.currentTimeMillis()));
     }
 
     @Override
-    public OptionalLong hourlyMicros(PeerId consumer) {
-        return OptionalLong.of(setup.offered().get().microsPerHour());
+    public OptionalLong hourlyMicros(Hash session, PeerId consumer) {
+        OptionalLong promised = landlord == null ? OptionalLong.empty() : landlord.promisedPrice(session, consumer);
+        return OptionalLong.of(promised.orElse(setup.offered().get().microsPerHour()));
     }
 
     /** Nobody can look into a machine but its consumer. */

@@ -4,10 +4,12 @@ import io.omerta.node.compute.ProcessMachines;
 import io.omerta.node.compute.Rentals;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.host.HostListener;
+import io.omerta.node.link.LinkListener;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.recording.Recorder;
+import io.omerta.node.rent.Office;
 import io.omerta.node.store.FileJournal;
 import io.omerta.protocol.chain.Journal;
 import io.omerta.protocol.crypto.CachingVerifier;
@@ -18,6 +20,7 @@ import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
@@ -33,19 +36,19 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Seven whole nodes with real keys and journals on the disk, on links within the process. */
-final class TestNetwork implements AutoCloseable {
-    static final int NODES = 7;
+public final class TestNetwork implements AutoCloseable {
+    public static final int NODES = 7;
 
     final Founding founding;
     final List<LivePeer.Self> selves = new ArrayList<>();
-    final List<Member> members = new ArrayList<>();
+    public final List<Member> members = new ArrayList<>();
     final List<Throwable> failures = new CopyOnWriteArrayList<>();
     private final Path folder;
     private final Hub hub = new Hub();
     private final List<List<AutoCloseable>> open = new ArrayList<>();
 
     /** Of version 2. */
-    TestNetwork(Path folder, Map<String, Value> parameters) {
+    public TestNetwork(Path folder, Map<String, Value> parameters) {
         this(
                 folder,
                 signers -> Founding.of(
@@ -90,10 +93,7 @@ final class TestNetwork implements AutoCloseable {
     }
 
     /** Starts a node in its folder, or starts it again. */
-    void start(int node, UnaryOperator<Journal> journals) throws IOException {
-        FileJournal journal = FileJournal.open(folder.resolve("journal-" + node));
-        Files.deleteIfExists(recording(node));
-        Recorder recorder = Recorder.begin(recording(node), 100 << 20);
+    public void start(int node, UnaryOperator<Journal> journals) throws IOException {
         Rentals rentals = new Rentals(
                 new ProcessMachines(),
                 folder.resolve("machines-" + node),
@@ -101,6 +101,23 @@ final class TestNetwork implements AutoCloseable {
                 trouble -> failures.add(new IllegalStateException(trouble)));
         SessionBook book = new SessionBook();
         book.listen(rentals);
+        rentals.serve(start(node, journals, rentals, book, UnaryOperator.identity())::command);
+    }
+
+    /** Starts a node that answers for its machines as a real provider does, but makes none. */
+    public Office startProvider(int node, Office.Setup setup) throws IOException {
+        SessionBook book = new SessionBook();
+        Office office = Office.open(setup, book);
+        start(node, UnaryOperator.identity(), office, book, office::before);
+        return office;
+    }
+
+    private <M extends ComputePort & AutoCloseable> LivePeer start(
+            int node, UnaryOperator<Journal> journals, M machines, SessionBook book, UnaryOperator<LinkListener> door)
+            throws IOException {
+        FileJournal journal = FileJournal.open(folder.resolve("journal-" + node));
+        Files.deleteIfExists(recording(node));
+        Recorder recorder = Recorder.begin(recording(node), 100 << 20);
         HostListener listener = new HostListener() {
             @Override
             public void failed(Throwable cause) {
@@ -110,17 +127,17 @@ final class TestNetwork implements AutoCloseable {
         LivePeer.Self self = selves.get(node);
         LivePeer peer = LivePeer.start(
                 self,
-                new LivePeer.Ports(journals.apply(journal), recorder, rentals, HostClock.system(), listener),
+                new LivePeer.Ports(journals.apply(journal), recorder, machines, HostClock.system(), listener),
                 book);
-        peer.connect(links -> hub.join(self.identity().peerId(), links));
-        rentals.serve(peer::command);
-        open.set(node, List.of(peer, rentals, recorder, journal));
+        peer.connect(links -> hub.join(self.identity().peerId(), door.apply(links)));
+        open.set(node, List.of(peer, machines, recorder, journal));
         Member member = new Member("node-" + node, self.identity().peerId(), peer);
         if (node < members.size()) {
             members.set(node, member);
         } else {
             members.add(member);
         }
+        return peer;
     }
 
     void stop(int node) throws Exception {

@@ -173,12 +173,16 @@ class LandlordTest {
     }
 
     @Test
-    void onlyItsConsumerGivesAReservationBack() throws IOException {
+    void onlyItsConsumerGivesAReservationBack() throws Exception {
         reserve(SESSION, 1, 3_600, 2_000_000);
+        while (state(CONSUMER).equals("fetching")) {
+            Thread.sleep(5);
+        }
+        assertFalse(landlord.awaits(SESSION, OTHER, 0));
         landlord.answer(OTHER, Note.about("cancel").with("session", SESSION));
-        assertTrue(landlord.awaits(CONSUMER));
+        assertTrue(landlord.awaits(SESSION, CONSUMER, 0));
         landlord.answer(CONSUMER, Note.about("cancel").with("session", SESSION));
-        assertFalse(landlord.awaits(CONSUMER));
+        assertFalse(landlord.awaits(SESSION, CONSUMER, 0));
         assertTrue(landlord.order(SESSION).isEmpty());
     }
 

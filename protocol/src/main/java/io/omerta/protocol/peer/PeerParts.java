@@ -123,7 +123,7 @@ final class PeerParts {
 
     private static NativeLibrary withMoney(NativeLibrary natives, MoneyNode money, ComputePort machines) {
         return money.natives().added(natives).changed("omerta.money", "hourly_rate", usual -> (at, arguments) -> {
-            OptionalLong price = machines.hourlyMicros((PeerId) arguments.get(0));
+            OptionalLong price = machines.hourlyMicros(at.session(), (PeerId) arguments.get(0));
             return price.isEmpty() ? usual.call(at, arguments) : new Value.Int(price.getAsLong());
         });
     }

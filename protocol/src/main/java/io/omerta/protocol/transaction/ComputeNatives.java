@@ -33,8 +33,10 @@ public final class ComputeNatives {
                 .with(
                         VM,
                         "has_room",
-                        (at, arguments) -> new Value.Bool(
-                                port.hasRoom((PeerId) arguments.get(0), ((Value.Timestamp) arguments.get(1)).millis())))
+                        (at, arguments) -> new Value.Bool(port.hasRoom(
+                                at.session(),
+                                (PeerId) arguments.get(0),
+                                ((Value.Timestamp) arguments.get(1)).millis())))
                 .with(
                         VM,
                         "confirms_misuse",

@@ -19,13 +19,13 @@ public interface ComputePort {
     /** For a consumer: whether it has a connection to its machine. */
     boolean isConnected(Hash session, PeerId provider);
 
-    /** For a provider: whether it has a machine for a consumer until then, by its clock. */
-    default boolean hasRoom(PeerId consumer, long untilMillis) {
+    /** For a provider: whether it has a machine for this session of a consumer until then, by its clock. */
+    default boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
         return true;
     }
 
-    /** For a provider: what an hour of its machine costs a consumer now, in micro-credits; empty if that never changes. */
-    default OptionalLong hourlyMicros(PeerId consumer) {
+    /** For a provider: what an hour of the machine for this session costs, in micro-credits; empty if that never changes. */
+    default OptionalLong hourlyMicros(Hash session, PeerId consumer) {
         return OptionalLong.empty();
     }
 

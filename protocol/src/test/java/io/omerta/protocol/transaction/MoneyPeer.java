@@ -253,7 +253,7 @@ final class MoneyPeer {
         }
 
         @Override
-        public boolean hasRoom(PeerId consumer, long untilMillis) {
+        public boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
             return hasRoom;
         }
 
