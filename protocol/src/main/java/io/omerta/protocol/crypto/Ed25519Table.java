@@ -8,7 +8,8 @@ import org.bouncycastle.crypto.digests.SHA512Digest;
 
 /**
  * Multiples of a public key, 100 KB of them, with which a signature is confirmed by about ninety additions and no doubling.
- * Bouncy Castle keeps such a table for the base point only.
+ * Bouncy Castle keeps such a table for the base point only: with a decoded key it takes twice as long, and four times with
+ * the check of R's subgroup that {@link Ed25519Verifier} needs. Ed25519TableTest holds the two to the same answers.
  *
  * <p>The key A is of the prime-order subgroup, and so is [S]B - [k]A. If R is the encoding of that point, it is canonical
  * and of the subgroup without a check of its own. Immutable.
@@ -65,10 +66,15 @@ final class Ed25519Table {
         digest.update(message, 0, message.length);
         byte[] k = new byte[digest.getDigestSize()];
         digest.doFinal(k, 0);
+        return Arrays.equals(difference(s, littleEndian(k).mod(ORDER)), r);
+    }
+
+    /** The encoding of [s]B - [k]A, for scalars below the order. */
+    byte[] difference(BigInteger s, BigInteger k) {
         Ed25519Point sum = new Ed25519Point();
         BASE.addMultiple(sum, s, false);
-        addMultiple(sum, littleEndian(k).mod(ORDER), true);
-        return Arrays.equals(sum.encoded(), r);
+        addMultiple(sum, k, true);
+        return sum.encoded();
     }
 
     static BigInteger littleEndian(byte[] bytes) {
