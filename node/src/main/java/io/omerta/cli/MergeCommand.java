@@ -39,6 +39,7 @@ final class MergeCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         FoundParts parts = FoundParts.read(places);
+        parts.requireProgram(ProgramIdentity.of(BuildInfo.ofProcess()));
         parts.requireAll();
         return report(parts, parts.header());
     }

@@ -14,6 +14,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordedRunTest {
     private static final String NETWORK =
@@ -109,6 +111,46 @@ class RecordedRunTest {
                                 + " bc013ca05614a5a2e829e53993dc430a4a7ccb41b2c3ff7cfd91f769b8dd2f43"),
                 transcript.out());
         assertTrue(transcript.out().endsWith("identical in 2 replications\n"), transcript.out());
+    }
+
+    /** Written by 5ebfdf4b, whose statistics of delays held the region of every node. */
+    @Test
+    void aRunWithDelaysByRegionOfAnEarlierProgramIsShownAndReplayed() throws IOException {
+        Path recorded = copy("recorded-delays");
+
+        run(0, "report", recorded.toString());
+        run(0, "replay", recorded.toString());
+
+        assertTrue(Files.size(recorded.resolve("charts/delay-by-region.svg")) > 0);
+        assertTrue(
+                transcript
+                        .out()
+                        .contains("identical: 2 replications, 172 events, trace"
+                                + " 4808627808407ce3eacffc8585b0a0b536545b3f298f0a71267df35eba5c540e"),
+                transcript.out());
+    }
+
+    /** Of the same run. Where one is missing, to run it now would not help either. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "1-of-2.part"})
+    void partsOfAnEarlierProgramAreRefusedWithWhatToDo(String named) throws IOException {
+        Path parts = copy("recorded-parts");
+
+        run(
+                3,
+                "merge",
+                parts.resolve(named).toString(),
+                "--out",
+                folder.resolve("out").toString());
+
+        assertTrue(
+                transcript
+                        .err()
+                        .matches(
+                                "error: .*1-of-2.part was written by another program \\(5ebfdf4b.*; merge them with it,"
+                                        + " or run all again: omerta run ring.yaml\n"),
+                transcript.err());
+        assertFalse(Files.exists(folder.resolve("out")));
     }
 
     @Test

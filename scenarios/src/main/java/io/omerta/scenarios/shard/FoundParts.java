@@ -5,6 +5,7 @@ import io.omerta.scenarios.run.FoundReplication;
 import io.omerta.scenarios.run.KnownReplications;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,6 +81,9 @@ public final class FoundParts implements KnownReplications {
         PartReader part;
         try {
             part = PartReader.open(file);
+        } catch (NoSuchFileException e) {
+            throw new InvalidInputException(
+                    "there is no " + file + "; name the folder that \"--shard\" has printed, or its files", e);
         } catch (IOException e) {
             throw new InvalidInputException("cannot read " + file + ": " + e.getMessage(), e);
         }
@@ -105,6 +109,20 @@ public final class FoundParts implements KnownReplications {
         return header().command().stream()
                 .map(argument -> argument.equals(header().asked()) ? asked : argument)
                 .toList();
+    }
+
+    /**
+     * Makes sure that a program may read what the parts hold: their layout is that of the classes that wrote them.
+     *
+     * @throws InvalidInputException if another one ran them
+     */
+    public void requireProgram(String program) {
+        String theirs = header().program();
+        if (!theirs.equals(program)) {
+            throw new InvalidInputException(parts.get(0).file() + " was written by another program (" + theirs
+                    + ", not " + program + "), and only that one can put its parts together; merge them with it, or"
+                    + " run all again: omerta " + String.join(" ", header().command()));
+        }
     }
 
     /**
