@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Looks whether this machine can run scenarios, and says what to do where it cannot. */
@@ -22,6 +24,9 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Option(names = "--out", paramLabel = "DIR", description = "Folder for results (default: ${DEFAULT-VALUE}).")
     private Path out = Path.of("out");
+
+    @Mixin
+    private NodeFolderOptions node;
 
     @Option(names = "--json", description = "Print JSON for programs to read.")
     private boolean json;
@@ -52,7 +57,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     private List<MachineCheck> checks() {
         Runtime runtime = Runtime.getRuntime();
-        return List.of(
+        List<MachineCheck> checks = new ArrayList<>(List.of(
                 MachineCheck.java(
                         Runtime.version().feature(),
                         System.getProperty("java.vm.version") + ", " + System.getProperty("java.vendor")),
@@ -62,9 +67,10 @@ final class DoctorCommand implements Callable<Integer> {
                 MachineCheck.disk(out),
                 MachineCheck.surroundings(ZoneId.systemDefault().getId(), Locale.getDefault()),
                 MachineCheck.fonts(MachineCheck::fontFamilyCount),
-                MachineCheck.languageModels(System.getenv().keySet()),
-                RentingCheck.check(),
-                MachineCheck.commit(BuildInfo.ofProcess()));
+                MachineCheck.languageModels(System.getenv().keySet())));
+        checks.addAll(RentingCheck.checks(terminal, node.folder()));
+        checks.add(MachineCheck.commit(BuildInfo.ofProcess()));
+        return checks;
     }
 
     private static void print(Terminal terminal, MachineCheck check) {

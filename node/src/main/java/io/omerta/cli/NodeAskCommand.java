@@ -74,6 +74,9 @@ final class NodeAskCommand implements Callable<Integer> {
                 request.put(question.argument(), argument);
             }
         }
+        if (question == NodeQuestion.STOP) {
+            StopNotice.lines(node.folder()).forEach((json ? terminal.err() : terminal.out())::println);
+        }
         JsonNode answer = answer(node.folder(), request);
         if (question == NodeQuestion.STOP) {
             awaitEnd(node.folder());

@@ -45,7 +45,7 @@ final class NodeDoctorCommand implements Callable<Integer> {
         }
         if (checks.stream().noneMatch(check -> check.status() == MachineCheck.Status.FAIL)
                 && NodeConfig.read(node.folder().config()).get(ConfigKey.MACHINES) == ConfigKey.MachineKind.QEMU) {
-            checks.add(RentingCheck.check());
+            checks.addAll(RentingCheck.checks(terminal, node.folder()));
         }
         return DoctorCommand.report(terminal, checks, json);
     }

@@ -45,10 +45,7 @@ final class NodeMachinesCommand implements Callable<Integer> {
                     machine.path("consumer").asText().substring(0, 12),
                     machine.path("cpus").asText(),
                     "" + (machine.path("memory_bytes").asLong() >> 20),
-                    Duration.ofSeconds(machine.path("seconds").asLong())
-                            .toString()
-                            .substring(2)
-                            .toLowerCase(Locale.ROOT)));
+                    age(machine)));
         }
         if (rows.size() > 1) {
             new TextTable(rows, List.of(false, false, false, true, true, true))
@@ -58,5 +55,13 @@ final class NodeMachinesCommand implements Callable<Integer> {
         }
         answer.path("not_gone").forEach(line -> terminal.out().println(DeskClient.printable(line.asText())));
         return CliExit.HELD.code();
+    }
+
+    /** For how long a machine is there or reserved, such as 1h5m. */
+    static String age(JsonNode machine) {
+        return Duration.ofSeconds(machine.path("seconds").asLong())
+                .toString()
+                .substring(2)
+                .toLowerCase(Locale.ROOT);
     }
 }

@@ -20,7 +20,7 @@ enum NodeQuestion {
             "key",
             "nothing for a new key, an invite that has it, or \"done\" to forget the former one"),
     RELOAD("Let a running node read its configuration again.", "", ""),
-    STOP("Stop a running node.", "", "");
+    STOP("Stop a running node; says first which machines that ends.", "", "");
 
     private final String description;
     private final String argument;

@@ -9,6 +9,7 @@ import io.omerta.node.devnet.Devnet;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -332,6 +333,10 @@ class MachineBadInputTest {
         Path busy = Files.createDirectory(machineFolders().get(0).resolve("busy"));
         mount(busy);
         try {
+            String session = String.valueOf(machineFolders().get(0).getFileName());
+            List<String> notice = StopNotice.lines(new NodeFolder(provider));
+            assertEquals(1, notice.size(), notice::toString);
+            assertTrue(notice.get(0).startsWith("ends machine " + session.substring(0, 12) + " of "), notice::toString);
             assertEquals(3, exit.get());
             assertTrue(
                     request.err()

@@ -29,6 +29,11 @@ enum Accelerator {
         return List.of("-accel", option, "-cpu", cpu);
     }
 
+    /** As offers name it. */
+    String word() {
+        return this == TCG ? "none" : name().toLowerCase(Locale.ROOT);
+    }
+
     /** Which one may work here; that it is there proves nothing. */
     static Accelerator present() {
         if (System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("mac")) {

@@ -13,6 +13,9 @@ public record MachineSize(int cpus, long memoryBytes, long scratchBytes) {
     /** What a program that is a machine needs beside the machine's memory. */
     private static final long OVERHEAD_BYTES = 174 * MEBIBYTE;
 
+    private static final long DISK_HEADER_BYTES = 16 * MEBIBYTE;
+    private static final int DISK_TABLES_PART = 1_024;
+
     /** Less does not boot. */
     public static final long MEMORY_BYTES_MIN = 128 * MEBIBYTE;
 
@@ -44,7 +47,23 @@ public record MachineSize(int cpus, long memoryBytes, long scratchBytes) {
 
     /** The most that its disk takes of the provider's: beside the content a header with the key, and tables. */
     public long spentDiskBytes() {
-        return scratchBytes == 0 ? 0 : scratchBytes + scratchBytes / 1_024 + 16 * MEBIBYTE;
+        return scratchBytes == 0 ? 0 : scratchBytes + scratchBytes / DISK_TABLES_PART + DISK_HEADER_BYTES;
+    }
+
+    /**
+     * As much of this size as a computer has room for.
+     *
+     * @param spentBytesMax see {@link #spentBytes}; the smallest machine stays
+     * @param spentDiskBytesMax see {@link #spentDiskBytes}
+     */
+    public MachineSize within(int cpusMax, long spentBytesMax, long spentDiskBytesMax) {
+        long disk = (spentDiskBytesMax - DISK_HEADER_BYTES) / (DISK_TABLES_PART + 1) * DISK_TABLES_PART;
+        return new MachineSize(
+                Math.min(cpus, cpusMax),
+                Math.min(
+                        memoryBytes,
+                        Math.max(MEMORY_BYTES_MIN, (spentBytesMax - OVERHEAD_BYTES) / MEBIBYTE * MEBIBYTE)),
+                disk < SCRATCH_BYTES_MIN ? 0 : Math.min(scratchBytes, disk / MEBIBYTE * MEBIBYTE));
     }
 
     /** Whether a machine of this size has room in one of another. */

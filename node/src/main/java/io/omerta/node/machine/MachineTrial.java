@@ -24,21 +24,20 @@ public final class MachineTrial {
 
     private MachineTrial() {}
 
-    /** How machines run here, in words, with what would make them faster. */
+    /** How machines will run here as far as that is known without a guest, in words, with what would make them faster. */
     public static String speed(QemuCheck check) {
         Accelerator.Choice choice = Accelerator.Choice.ofUser();
         Accelerator best = choice.best();
         if (best != Accelerator.TCG && runs(check, best)) {
-            return "at full speed (" + best + ")"
-                    + (choice.isProved()
-                            ? ""
-                            : " if that boots Linux, too; \"omerta devnet --machines qemu\" finds out");
+            return "at full speed (" + best + ")" + (choice.isProved() ? "" : " if that boots Linux");
         }
+        return runs(check, Accelerator.TCG) ? emulated() : "but none runs: \"" + check.program() + "\" fails";
+    }
+
+    /** That machines are slow here, and why. */
+    static String emulated() {
         String slow = "emulated in software, ten times slower than they could be: ";
-        if (!runs(check, Accelerator.TCG)) {
-            return "but none runs: \"" + check.program() + "\" fails";
-        }
-        if (best != Accelerator.TCG || (Files.isReadable(KVM) && Files.isWritable(KVM))) {
+        if (Accelerator.present() != Accelerator.TCG) {
             return slow + "this computer's " + Accelerator.present()
                     + " boots none, which is usual within a virtual machine";
         }

@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,6 +47,8 @@ public final class QemuMachines implements Machines {
     private final Function<Hash, Optional<Order>> orders;
     private final Accelerator.Choice accelerators;
     private final QemuCommand command;
+    private final Scopes scopes;
+    private final DiskStock stock = new DiskStock();
     private final Map<Hash, Machine> machines = new ConcurrentHashMap<>();
     private volatile long bootMillis;
 
@@ -55,10 +56,21 @@ public final class QemuMachines implements Machines {
      * @param orders what was promised for a session
      */
     public QemuMachines(QemuCheck check, Tunnels tunnels, ImageStore images, Function<Hash, Optional<Order>> orders) {
+        this(check, Scopes.find(), Accelerator.Choice.ofUser(), tunnels, images, orders);
+    }
+
+    QemuMachines(
+            QemuCheck check,
+            Scopes scopes,
+            Accelerator.Choice accelerators,
+            Tunnels tunnels,
+            ImageStore images,
+            Function<Hash, Optional<Order>> orders) {
+        this.scopes = scopes;
         this.tunnels = tunnels;
         this.images = images;
         this.orders = orders;
-        this.accelerators = Accelerator.Choice.ofUser();
+        this.accelerators = accelerators;
         this.command = new QemuCommand(check.program(), check.confined());
     }
 
@@ -66,6 +78,7 @@ public final class QemuMachines implements Machines {
     private final class Machine implements Running {
         private final Hash session;
         private final Path folder;
+        private final Accelerator accelerator;
         private final Signer signer;
         private final ByteString madeOf;
         private final CardSocket card;
@@ -78,6 +91,7 @@ public final class QemuMachines implements Machines {
         Machine(Hash session, Path folder, Order order, Accelerator accelerator) throws IOException {
             this.session = session;
             this.folder = folder;
+            this.accelerator = accelerator;
             this.madeOf = order.image().digest(order.size());
             byte[] secret = new byte[KeyPair.PRIVATE_KEY_BYTES];
             new SecureRandom().nextBytes(secret);
@@ -88,7 +102,10 @@ public final class QemuMachines implements Machines {
             }
             try {
                 this.guard = Guard.start(
-                        command.of(nameOf(session), folder, order, images, accelerator, scratch),
+                        scopes.around(
+                                nameOf(session) + "-" + accelerator.word(), // the scope of a first try may linger
+                                order.size(),
+                                command.of(nameOf(session), folder, order, images, accelerator, scratch)),
                         folder,
                         order.size().spentDiskBytes());
             } catch (IOException e) {
@@ -150,10 +167,14 @@ public final class QemuMachines implements Machines {
             }
         }
 
-        /** Waits until the machine answers, and the consumer has heard so through the tunnel. */
-        boolean comesUp(long patienceNanos) throws IOException {
+        /**
+         * Waits until the machine answers.
+         *
+         * @param rented and until its consumer has heard so through the tunnel
+         */
+        boolean comesUp(long patienceNanos, boolean rented) throws IOException {
             long until = System.nanoTime() + patienceNanos;
-            while (!(card.isAlive() && card.wasCalled())) {
+            while (!(card.isAlive() && (!rented || card.wasCalled()))) {
                 if (unwanted || !machines.containsKey(session)) {
                     throw new IOException("nobody wants it any more");
                 }
@@ -187,7 +208,7 @@ public final class QemuMachines implements Machines {
         if (order.image().isCloud()) {
             return ScratchDisk.overlay(nameOf(session), folder, bytes);
         }
-        return bytes == 0 ? null : ScratchDisk.make(nameOf(session), folder, bytes);
+        return bytes == 0 ? null : ScratchDisk.make(nameOf(session), folder, bytes, stock);
     }
 
     /** By which the processes of a machine are found, also by a later life of the node. */
@@ -197,9 +218,21 @@ public final class QemuMachines implements Machines {
 
     @Override
     public Running create(Hash session, Path folder) throws IOException {
+        return boot(session, folder, accelerators.best(), accelerators.isProved(), true);
+    }
+
+    /** Boots a machine that has no consumer; the quick accelerator is tried anew, whatever is known of it. */
+    Speed trial(Hash session, Path folder, Accelerator quick) throws IOException {
+        return new Speed(
+                boot(session, folder, quick, quick == Accelerator.TCG, false)
+                        .accelerator
+                        .word(),
+                bootMillis);
+    }
+
+    private Machine boot(Hash session, Path folder, Accelerator accelerator, boolean proved, boolean rented)
+            throws IOException {
         Order order = orders.apply(session).orElseThrow(() -> new IOException("nobody has reserved it"));
-        Accelerator accelerator = accelerators.best();
-        boolean proved = accelerators.isProved();
         long began = System.nanoTime();
         Machine machine = start(session, folder, order, accelerator);
         boolean emulated = !proved
@@ -213,7 +246,7 @@ public final class QemuMachines implements Machines {
             began = System.nanoTime();
             machine = start(session, folder, order, Accelerator.TCG);
         }
-        if (!machine.comesUp(BOOT_NANOS)) {
+        if (!machine.comesUp(BOOT_NANOS, rented)) {
             String missing = machine.card.isAlive()
                     ? "; it is up, but its consumer does not ask for it"
                     : machine.console.explanation();
@@ -271,9 +304,26 @@ public final class QemuMachines implements Machines {
     public record Speed(String accelerator, long bootMillis) {}
 
     public Speed speed() {
-        Accelerator best = accelerators.best();
-        String name = best == Accelerator.TCG ? "none" : best.name().toLowerCase(Locale.ROOT);
-        return new Speed(accelerators.isProved() ? name : "", bootMillis);
+        return new Speed(accelerators.isProved() ? accelerators.best().word() : "", bootMillis);
+    }
+
+    /** What keeps machines in their place here, in words. */
+    public String confinement() {
+        return (command.confined() ? "confined" : "not confined") + "; " + scopes.description();
+    }
+
+    /**
+     * Sees to it that the next scratch disk need not be waited for.
+     *
+     * @param draft a file that is there while one is made
+     */
+    public void stockDisk(Path draft) {
+        stock.fill(draft);
+    }
+
+    /** Waits for a disk that is being made. */
+    public void close() {
+        stock.close();
     }
 
     /** The last 64 KiB that a machine wrote to its console. */

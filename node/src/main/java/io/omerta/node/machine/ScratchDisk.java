@@ -1,7 +1,8 @@
 package io.omerta.node.machine;
 
-import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,12 +21,35 @@ import java.util.List;
 record ScratchDisk(Path file, Path key) {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final int KEY_BYTES = 32;
+    private static final int SECTOR_BYTES = 512;
 
     /** What is said if the program that makes disks is missing. */
     private static final String REMEDY = "a scratch disk needs qemu-img; \"apt-get install qemu-utils\" brings it";
 
+    /** An encrypted disk of no length. LUKS notes none: all that follows its header is the disk. */
+    static final class Blank {
+        private final byte[] header;
+        private final String secret;
+
+        private Blank(byte[] header, String secret) {
+            this.header = header;
+            this.secret = secret;
+        }
+    }
+
     static Path keyOf(String name) {
         return MEMORY.resolve(name + ".key");
+    }
+
+    /** @param draft a file that is there meanwhile */
+    static Blank blank(Path draft) throws IOException {
+        String secret = secret();
+        try {
+            create(draft, 0, secret, "luks", "key-secret=k,iter-time=10");
+            return new Blank(Files.readAllBytes(draft), secret);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
     }
 
     /**
@@ -33,13 +57,24 @@ record ScratchDisk(Path file, Path key) {
      *
      * @param name of the machine, by which the key is found when it is to be removed
      */
-    static ScratchDisk make(String name, Path folder, long bytes) throws IOException {
-        return make(name, folder, bytes, "luks", "key-secret=k,iter-time=10");
+    static ScratchDisk make(String name, Path folder, long bytes, DiskStock stock) throws IOException {
+        Path file = folder.resolve("scratch");
+        Blank blank = stock.take(file);
+        try (RandomAccessFile disk = new RandomAccessFile(file.toFile(), "rw")) {
+            disk.write(blank.header);
+            disk.setLength(blank.header.length + bytes / SECTOR_BYTES * SECTOR_BYTES);
+        } catch (IOException e) {
+            throw new IOException("no scratch disk can be made: " + e.getMessage(), e);
+        }
+        return new ScratchDisk(file, keep(name, blank.secret));
     }
 
     /** Makes a disk for what a machine changes of a cloud image. Only the confined program opens that image. */
     static ScratchDisk overlay(String name, Path folder, long bytes) throws IOException {
-        return make(name, folder, bytes, "qcow2", "encrypt.format=luks,encrypt.key-secret=k,encrypt.iter-time=10");
+        Path file = folder.resolve("scratch");
+        String secret = secret();
+        create(file, bytes, secret, "qcow2", "encrypt.format=luks,encrypt.key-secret=k,encrypt.iter-time=10");
+        return new ScratchDisk(file, keep(name, secret));
     }
 
     /** @throws IOException if no disks can be made here, with the remedy */
@@ -49,44 +84,44 @@ record ScratchDisk(Path file, Path key) {
         }
     }
 
-    private static ScratchDisk make(String name, Path folder, long bytes, String format, String options)
-            throws IOException {
+    private static String secret() {
+        byte[] secret = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(secret);
+        return HexFormat.of().formatHex(secret);
+    }
+
+    private static Path keep(String name, String secret) throws IOException {
         if (!Files.isWritable(MEMORY)) {
             throw new IOException("a scratch disk needs " + MEMORY + ", for its key");
         }
-        byte[] secret = new byte[KEY_BYTES];
-        new SecureRandom().nextBytes(secret);
         Path key = keyOf(name);
         Files.deleteIfExists(key);
         Files.createFile(key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(key, HexFormat.of().formatHex(secret));
-        Path file = folder.resolve("scratch");
-        create(
-                file,
-                List.of(
-                        "qemu-img",
-                        "create",
-                        "-q",
-                        "-f",
-                        format,
-                        "--object",
-                        "secret,id=k,file=" + key,
-                        "-o",
-                        options,
-                        file.toString(),
-                        Long.toString(bytes)));
-        return new ScratchDisk(file, key);
+        return Files.writeString(key, secret);
     }
 
-    private static void create(Path file, List<String> command) throws IOException {
+    private static void create(Path file, long bytes, String secret, String format, String options) throws IOException {
         Process process;
         try {
-            process = new ProcessBuilder(command)
-                    .redirectInput(new File("/dev/null"))
+            process = new ProcessBuilder(
+                            "qemu-img",
+                            "create",
+                            "-q",
+                            "-f",
+                            format,
+                            "--object",
+                            "secret,id=k,file=/dev/stdin",
+                            "-o",
+                            options,
+                            file.toString(),
+                            Long.toString(bytes))
                     .redirectErrorStream(true)
                     .start();
         } catch (IOException missing) {
             throw new IOException(REMEDY, missing);
+        }
+        try (OutputStream input = process.getOutputStream()) {
+            input.write(secret.getBytes(StandardCharsets.US_ASCII));
         }
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         try {

@@ -29,17 +29,39 @@ record Capacity(int cpus, long memoryBytes, LongSupplier diskBytes) {
     }
 
     /**
+     * What an offer can name: no more than this computer has when the machines that it has promised are gone. Consumers wait for
+     * what is only taken, and pass over what is too small.
+     */
+    MachineSize stock(MachineSize offered, List<Order> promised) {
+        long disks = promised.stream()
+                .mapToLong(other -> other.size().spentDiskBytes())
+                .sum();
+        return offered.within(cpus, memoryBytes, diskBytes.getAsLong() + disks);
+    }
+
+    /** How many more of the smallest machines there is memory for. */
+    long places(List<Order> promised) {
+        return memoryLeft(promised) / new MachineSize(1, MachineSize.MEMORY_BYTES_MIN).spentBytes();
+    }
+
+    private long memoryLeft(List<Order> promised) {
+        return Math.max(
+                0,
+                memoryBytes
+                        - promised.stream()
+                                .mapToLong(other -> other.size().spentBytes())
+                                .sum());
+    }
+
+    /**
      * Why there is no room for another machine, with the figures; or an empty text.
      *
      * @param promised the others; each may yet fill its whole disk
      */
     String refusal(Order order, List<Order> promised, ImageStore images) {
-        long memory = memoryBytes
-                - promised.stream()
-                        .mapToLong(other -> other.size().spentBytes())
-                        .sum();
+        long memory = memoryLeft(promised);
         if (order.size().spentBytes() > memory) {
-            return "it has " + (Math.max(0, memory) >> 20) + " MiB of memory left for machines, and this one needs "
+            return "it has " + (memory >> 20) + " MiB of memory left for machines, and this one needs "
                     + (order.size().spentBytes() >> 20);
         }
         long disk = Math.max(

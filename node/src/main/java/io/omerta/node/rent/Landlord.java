@@ -142,14 +142,16 @@ public final class Landlord implements AutoCloseable {
             return Note.refusal("it does not serve you");
         }
         QemuMachines.Speed known = speed.get();
+        long free = Math.min(offered.count() - taken(), capacity.places(promised()));
+        MachineSize largest = capacity.stock(offered.size(), promised());
         return Note.about("offer")
                 .with("accelerator", known.accelerator())
                 .with("boot_millis", known.bootMillis())
                 .with("cloud", Value.Bool.TRUE)
-                .with("free", Math.max(0, offered.count() - taken()))
-                .with("cpus", capacity.limit(offered.size()).cpus())
-                .with("memory", offered.size().memoryBytes())
-                .with("scratch", offered.size().scratchBytes())
+                .with("free", Math.max(0, free))
+                .with("cpus", largest.cpus())
+                .with("memory", largest.memoryBytes())
+                .with("scratch", largest.scratchBytes())
                 .with("hours", offered.hours())
                 .with("micros_per_hour", offered.microsPerHour())
                 .with("networks", Value.Bool.TRUE)
@@ -244,12 +246,16 @@ public final class Landlord implements AutoCloseable {
         if (taken() >= offered.count()) {
             return "all of its machines are taken";
         }
+        return capacity.refusal(order, promised(), images);
+    }
+
+    /** What takes memory and disk, or will. */
+    private List<Order> promised() {
         List<Hash> present = present();
-        List<Order> promised = promises.entrySet().stream()
+        return promises.entrySet().stream()
                 .filter(entry -> entry.getValue().isOpen() || present.contains(entry.getKey()))
                 .map(entry -> entry.getValue().order)
                 .toList();
-        return capacity.refusal(order, promised, images);
     }
 
     private void fetch(Promise promise) {

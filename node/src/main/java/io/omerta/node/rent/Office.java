@@ -21,6 +21,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +68,7 @@ public final class Office implements ComputePort, AutoCloseable {
     private final Setup setup;
     private final ImageStore images;
     private final Tunnels tunnels;
+    private final @Nullable QemuMachines qemu;
     private final @Nullable Landlord landlord;
     private final @Nullable Rentals rentals;
     private final ExecutorService answering = Executors.newFixedThreadPool(ANSWERS_AT_ONCE, task -> daemon(task));
@@ -81,13 +83,14 @@ public final class Office implements ComputePort, AutoCloseable {
         this.images = new ImageStore(setup.folder().resolve("images"));
         images.forgetHalfReceived();
         this.tunnels = new Tunnels(this::carry);
-        QemuMachines qemu = null;
+        Files.deleteIfExists(diskDraft());
         if (setup.kind() == Kind.QEMU) {
             QemuCheck check = QemuCheck.find();
             Landlord mine = new Landlord(setup.offered(), check, images, this::ask, Capacity.ofThisComputer(images));
-            qemu = new QemuMachines(check, tunnels, images, mine::order);
+            this.qemu = new QemuMachines(check, tunnels, images, mine::order);
             this.landlord = mine;
         } else {
+            this.qemu = null;
             this.landlord = null;
         }
         this.rentals = setup.kind() == Kind.NONE ? null : rentals(qemu == null ? new ProcessMachines() : qemu);
@@ -97,6 +100,10 @@ public final class Office implements ComputePort, AutoCloseable {
         if (landlord != null && rentals != null && qemu != null) {
             landlord.open(rentals, qemu::console, qemu::speed);
         }
+    }
+
+    private Path diskDraft() {
+        return setup.folder().resolve("machines").resolve("disk.draft");
     }
 
     private Rentals rentals(Machines machines) throws IOException {
@@ -209,6 +216,9 @@ public final class Office implements ComputePort, AutoCloseable {
             if (landlord != null && rentals != null) {
                 landlord.paidOut().forEach(rentals::end);
             }
+            if (qemu != null && setup.offered().get().size().scratchBytes() > 0) {
+                qemu.stockDisk(diskDraft());
+            }
         } catch (RuntimeException e) {
             setup.log().accept("rented machines cannot be looked after: " + e.getMessage());
         }
@@ -247,6 +257,11 @@ public final class Office implements ComputePort, AutoCloseable {
     /** Machines that run here. */
     public int size() {
         return rentals == null ? 0 : rentals.size();
+    }
+
+    /** What keeps real machines in their place here, if any are rented out. */
+    public Optional<String> confinement() {
+        return Optional.ofNullable(qemu).map(QemuMachines::confinement);
     }
 
     /** What could not be removed, in words. */
@@ -307,6 +322,9 @@ public final class Office implements ComputePort, AutoCloseable {
             }
             if (landlord != null) {
                 landlord.close();
+            }
+            if (qemu != null) {
+                qemu.close();
             }
             if (rentals != null) {
                 rentals.close();

@@ -2,6 +2,7 @@ package io.omerta.node.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -27,7 +28,11 @@ class ScratchDiskTest {
     void whatAMachineWritesIsNowhereOnTheDisk() throws IOException {
         Guests.program("qemu-img", "qemu-utils");
         try {
-            ScratchDisk disk = ScratchDisk.make(NAME, folder, 64 << 20);
+            DiskStock stock = new DiskStock();
+            stock.fill(folder.resolve("draft"));
+            stock.close();
+            assertFalse(Files.exists(folder.resolve("draft")), "the stock is in memory alone");
+            ScratchDisk disk = ScratchDisk.make(NAME, folder, 64 << 20, stock);
             String key = Files.readString(disk.key());
             assertEquals(64, key.length(), "an empty key would be taken without a word");
             String written = QemuCheck.output(List.of(
@@ -39,13 +44,20 @@ class ScratchDiskTest {
                             "-c",
                             "write -P 0x5a 0 1M",
                             "-c",
-                            "read -P 0x5a 0 1M"))
+                            "read -P 0x5a 0 1M",
+                            "-c",
+                            "length"))
                     .orElseThrow();
             assertTrue(written.contains("wrote 1048576") && written.contains("read 1048576"), written);
+            assertTrue(written.endsWith("\n64 MiB\n"), written);
             assertTrue(Files.size(disk.file()) > 1 << 20);
             assertFalse(content(disk.file()).contains(MARKER), "it is there as it was written");
             assertFalse(content(disk.file()).contains(key));
             assertFalse(disk.key().startsWith(folder));
+            Path nowhere = folder.resolve("nowhere");
+            IOException second =
+                    assertThrows(IOException.class, () -> ScratchDisk.make(NAME, nowhere, 64 << 20, stock));
+            assertTrue(second.getMessage().contains("Could not create"), "a second one is made anew: " + second);
         } finally {
             Files.deleteIfExists(ScratchDisk.keyOf(NAME));
         }

@@ -172,6 +172,26 @@ class LandlordTest {
         assertEquals(1, capacity.limit(new MachineSize(8, MEMORY)).cpus());
     }
 
+    private Offer offer() throws IOException {
+        Note answer = landlord.answer(CONSUMER, Note.about("offers"));
+        assertNotNull(answer);
+        return Offer.of(OTHER, answer, 0);
+    }
+
+    @Test
+    void anOfferNamesNoMoreThanTheComputerHas() throws IOException {
+        terms.set(new OfferTerms(9, new MachineSize(2, 64L << 30, 1L << 40), 2, 2_000_000, List.of(), List.of()));
+        assertEquals(850L << 20, offer().memoryBytes());
+        assertEquals(1_007L << 20, offer().scratchBytes());
+        assertTrue(new MachineSize(1, MEMORY, offer().scratchBytes()).spentDiskBytes() <= disk);
+        assertEquals(3, offer().free());
+
+        reserve(SESSION, 1, 3_600, 2_000_000);
+        disk = 70 << 20;
+        assertEquals(1, offer().free());
+        assertEquals(0, offer().scratchBytes());
+    }
+
     @Test
     void onlyItsConsumerGivesAReservationBack() throws Exception {
         reserve(SESSION, 1, 3_600, 2_000_000);

@@ -1,0 +1,56 @@
+package io.omerta.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.service.NodeFolder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** What the stop of a node does to machines, to be said before it. */
+final class StopNotice {
+    private static final int ID_DIGITS = 12;
+
+    /** A node that is stuck has to be stopped all the more. */
+    private static final long PATIENCE_SECONDS = 5;
+
+    private StopNotice() {}
+
+    /** A line for each machine that the node rents out or has rented. */
+    static List<String> lines(NodeFolder node) {
+        return CompletableFuture.supplyAsync(() -> asked(node))
+                .completeOnTimeout(
+                        List.of("the node does not say which machines it has"), PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private static List<String> asked(NodeFolder node) {
+        List<String> lines = new ArrayList<>();
+        try {
+            for (JsonNode machine : machines(node, "rented_out")) {
+                lines.add("ends machine " + machine.path("session").asText().substring(0, ID_DIGITS) + " of "
+                        + machine.path("consumer").asText().substring(0, ID_DIGITS) + ": "
+                        + machine.path("state").asText() + ", "
+                        + (machine.path("memory_bytes").asLong() >> 20) + " MiB, for "
+                        + NodeMachinesCommand.age(machine));
+            }
+            for (JsonNode machine : machines(node, "list")) {
+                if (machine.path("state").asText().equals("running")) {
+                    lines.add("leaves the rented machine " + machine.path("id").asText()
+                            + " without a network; unless its job is detached, it stands still within a minute and is"
+                            + " deleted ten minutes later");
+                }
+            }
+        } catch (IOException | RentException absent) {
+            // A node that does not act yet has no machines; that none runs is said by whoever stops it.
+        }
+        return lines;
+    }
+
+    private static JsonNode machines(NodeFolder node, String command) throws IOException {
+        return DeskClient.ask(node.machineSocket(), DeskClient.command(command)).path("machines");
+    }
+}

@@ -1,0 +1,67 @@
+package io.omerta.node.machine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GuestTrialTest {
+    @TempDir
+    private Path folder;
+
+    private Accelerator.Choice choice() {
+        return new Accelerator.Choice(folder.resolve("accelerator"));
+    }
+
+    @Test
+    void anAcceleratorThatBootsNothingIsNotNamed() throws IOException {
+        assumeTrue(Accelerator.present() != Accelerator.HVF, "this needs an accelerator that is missing");
+        QemuCheck check = Guests.qemu();
+        ImageStore images = Guests.store();
+
+        QemuMachines.Speed speed =
+                GuestTrial.boot(check, Scopes.find(), choice(), Accelerator.HVF, images, Guests.image(images));
+
+        assertEquals("none", speed.accelerator());
+        assertEquals("no HVF\n", Files.readString(folder.resolve("accelerator")));
+    }
+
+    /** What a guest leaves on its console that ends at once. */
+    private String failureOfJunk(Scopes scopes) throws IOException {
+        QemuCheck check = Guests.qemu();
+        ImageStore images = new ImageStore(folder.resolve("images"));
+        Path junk = Files.write(folder.resolve("junk"), new byte[100_000]);
+        Image image = new Image(List.of(images.add(Image.Role.KERNEL, junk), images.add(Image.Role.INITRAMFS, junk)));
+
+        IOException failure = assertThrows(
+                IOException.class, () -> GuestTrial.boot(check, scopes, choice(), Accelerator.HVF, images, image));
+
+        return String.valueOf(failure.getMessage());
+    }
+
+    @Test
+    void anImageThatBootsNowhereSaysNothingOfTheAccelerator() throws IOException {
+        String failure = failureOfJunk(Scopes.find());
+
+        assertTrue(failure.startsWith("it has ended before it was up; its console"), failure);
+        assertFalse(Files.exists(folder.resolve("accelerator")));
+    }
+
+    @Test
+    void aMachineIsStartedInAScopeOfItsSize() throws IOException {
+        String failure = failureOfJunk(ScopesTest.holding(folder, "memory.max:1"));
+
+        assertTrue(
+                failure.matches("(?s).*--scope .*--unit=omerta-\\p{XDigit}{16}-none .*MemoryMax=452460544 "
+                        + ".*CPUQuota=100% .*TasksMax=97 \nqemu.*"),
+                failure);
+    }
+}
