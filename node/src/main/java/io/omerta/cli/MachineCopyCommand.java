@@ -7,7 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,21 +61,29 @@ final class MachineCopyCommand implements Callable<Integer> {
                 || sources.stream().map(source -> source.group(1)).distinct().count() > 1) {
             throw new InvalidInputException("one side of a copy is this computer, the other one machine, as ID:PATH");
         }
-        StringBuilder packing = new StringBuilder("tar -cf -");
-        for (Matcher source : sources) {
-            Path path = Path.of(source.group(2)).normalize();
-            Path parent = path.getParent();
-            // Each of these options begins where the one before it has led.
-            packing.append(path.isAbsolute() ? " -C " : " -C \"$PWD\"/")
-                    .append(RentedMachines.quoted(parent == null ? "." : parent.toString()));
-            packing.append(" ./").append(RentedMachines.quoted(String.valueOf(path.getFileName())));
-        }
         try {
             Files.createDirectories(Path.of(to));
         } catch (IOException e) {
             throw new InvalidInputException(to + ": this is no folder, and none can be made there");
         }
-        return copy(ssh(sources.get(0).group(1), packing.toString()), List.of("tar", "-xf", "-", "-C", to));
+        int exitCode = 0;
+        for (String packing : packings(sources)) {
+            int own = copy(ssh(sources.get(0).group(1), packing), List.of("tar", "-xf", "-", "-C", to));
+            exitCode = exitCode == 0 ? own : exitCode;
+        }
+        return exitCode;
+    }
+
+    /** A command for each folder: BusyBox's tar looks for all names in the last one that it is given. */
+    private static Collection<String> packings(List<Matcher> sources) {
+        Map<String, String> byFolder = new LinkedHashMap<>();
+        for (Matcher source : sources) {
+            Path path = Path.of(source.group(2)).normalize();
+            String folder = RentedMachines.quoted(Objects.toString(path.getParent(), path.isAbsolute() ? "/" : "."));
+            String name = " ./" + RentedMachines.quoted(Objects.toString(path.getFileName(), ""));
+            byFolder.put(folder, byFolder.getOrDefault(folder, "tar -cf - -C " + folder) + name);
+        }
+        return byFolder.values();
     }
 
     private List<String> ssh(String id, String line) {

@@ -46,6 +46,7 @@ final class MachineListCommand implements Callable<Integer> {
             Instant until = Instant.parse(machine.path("since").asText())
                     .plusSeconds(machine.path("seconds").asLong())
                     .truncatedTo(ChronoUnit.SECONDS);
+            boolean over = machine.path("state").asText().equals("over");
             rows.add(List.of(
                     machine.path("id").asText(),
                     machine.path("state").asText(),
@@ -53,13 +54,13 @@ final class MachineListCommand implements Callable<Integer> {
                     machine.path("name").asText(),
                     machine.path("provider").asText().substring(0, 12),
                     machine.path("credits_per_hour").asText(),
-                    machine.path("credits_paid").asText(),
-                    until.toString()));
+                    over ? machine.path("credits_paid").asText() : "at its end",
+                    over ? "" : until.toString()));
         }
         new TextTable(rows, List.of(false, false, false, false, false, true, true, false))
                 .print(terminal.out(), TextTable.widthColumns(terminal));
         for (JsonNode machine : machines) {
-            machine.path("refused_places").fields().forEachRemaining(place -> terminal.out()
+            machine.path("refused_places").properties().forEach(place -> terminal.out()
                     .println(machine.path("id").asText() + " was not let to " + DeskClient.printable(place.getKey())
                             + ", " + place.getValue() + " times"));
             if (!machine.path("problem").asText().isEmpty()) {

@@ -73,7 +73,7 @@ public final class Egress implements Tunnels.Worker {
     private int number;
     private boolean closed;
 
-    private record Calling(DuplexChannel channel, Consumer<Reason> failed) {}
+    private record Calling(DuplexChannel channel, Runnable opened, Consumer<Reason> failed) {}
 
     private Egress(
             Tunnels tunnels,
@@ -215,11 +215,16 @@ public final class Egress implements Tunnels.Worker {
      * @param failed is told if nothing comes of it; the channel stays open then
      */
     public void call(int port, DuplexChannel channel, Consumer<Reason> failed) {
+        call(port, channel, () -> {}, failed);
+    }
+
+    /** The same, and tells when the machine has taken the connection, before anything goes through it. */
+    public void call(int port, DuplexChannel channel, Runnable opened, Consumer<Reason> failed) {
         Stream stream = closed ? null : line.tunnel.open(new Target(0, port), System.nanoTime());
         if (stream == null) {
             failed.accept(Reason.TOO_MANY);
         } else {
-            calling.put(stream, new Calling(channel, failed));
+            calling.put(stream, new Calling(channel, opened, failed));
             line.touch();
         }
     }
@@ -252,6 +257,7 @@ public final class Egress implements Tunnels.Worker {
     public void opened(Stream stream) {
         Calling call = calling.remove(stream);
         if (call != null) {
+            call.opened().run();
             start(call.channel(), stream);
         }
         Pump pump = pumps.get(stream);

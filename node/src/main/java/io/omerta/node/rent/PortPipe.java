@@ -40,11 +40,15 @@ public final class PortPipe {
         try (SocketChannel node = open(socket);
                 FileInputStream in = new FileInputStream(FileDescriptor.in);
                 FileOutputStream out = new FileOutputStream(FileDescriptor.out)) {
-            String command = "{\"command\":\"connect\",\"id\":\"" + id + "\",\"machine_port\":" + port + "}\n";
+            String command = "{\"command\":\"connect\",\"id\":\"" + id + "\",\"machine_port\":" + port
+                    + ",\"confirmed\":true}\n";
             node.write(ByteBuffer.wrap(command.getBytes(StandardCharsets.US_ASCII)));
             String answer = line(node);
             if (!answer.startsWith("{\"done\"")) {
-                System.err.println("the node says: " + answer.replaceAll("^\\{\"error\":\"|\"}$", ""));
+                System.err.println("error: "
+                        + (answer.isEmpty()
+                                ? "the machine or the node has ended"
+                                : answer.replaceAll("^\\{\"error\":\"|\"}$", "").replace("\\\"", "\"")));
                 return 1;
             }
             Thread upwards = new Thread(() -> pump(in.getChannel(), node, node), "upwards");

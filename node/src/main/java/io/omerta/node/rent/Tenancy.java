@@ -144,8 +144,8 @@ final class Tenancy {
     }
 
     /** Leads a connection to a port of the machine; the channel belongs to the tunnels' thread. */
-    void connect(int port, DuplexChannel channel, Consumer<Reason> failed) {
-        tunnels.run(() -> egress.call(port, channel, failed));
+    void connect(int port, DuplexChannel channel, Runnable opened, Consumer<Reason> failed) {
+        tunnels.run(() -> egress.call(port, channel, opened, failed));
     }
 
     Map<String, Long> refusals() {

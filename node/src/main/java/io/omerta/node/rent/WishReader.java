@@ -1,6 +1,7 @@
 package io.omerta.node.rent;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.MachineSize;
@@ -71,7 +72,8 @@ final class WishReader {
         }
         List<PeerId> meant = tenant.offers().stream()
                 .map(Offer::provider)
-                .filter(peer -> peer.toHex().startsWith(text))
+                .filter(peer -> peer.toHex().startsWith(text)
+                        || ShortPeerId.of(peer).hex().equals(text))
                 .toList();
         if (text.isEmpty() || meant.size() != 1) {
             throw new RentException(

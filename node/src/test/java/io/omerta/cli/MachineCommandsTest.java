@@ -1,0 +1,114 @@
+package io.omerta.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.cli.cluster.ThisProgram;
+import io.omerta.node.devnet.Devnet;
+import io.omerta.node.host.HostClock;
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.machine.Guests;
+import io.omerta.node.machine.Image;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.rent.PortPipe;
+import io.omerta.node.service.NodeFolder;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of a consumer, all with one real machine. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MachineCommandsTest {
+    private Devnet devnet;
+    private NodeFolder consumer;
+    private String id;
+
+    @BeforeAll
+    void rent(@TempDir Path folder) throws Exception {
+        Guests.qemu();
+        ImageStore made = Guests.store();
+        devnet = Devnet.foundWithMachines(folder, Devnet.NODES_MIN, "127.0.0.1:9");
+        consumer = devnet.folders().get(1);
+        ImageStore images = new ImageStore(consumer.images());
+        Image image = Guests.image(made);
+        for (Image.Part part : image.parts()) {
+            images.add(part.role(), made.file(part));
+        }
+        images.name("small", image);
+        devnet.start(
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
+                null,
+                HostClock.system());
+        devnet.awaitConnections();
+        String provider = ShortPeerId.of(devnet.members().get(0).id()).hex();
+        id = output(consumer, "machine", "request", "--memory", "192MiB", "--from", provider)
+                .strip();
+    }
+
+    @AfterAll
+    void stop() {
+        if (devnet != null) {
+            devnet.close();
+        }
+    }
+
+    private static String output(NodeFolder node, String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("--data", node.root().toString()));
+        Transcript transcript = Transcript.ofFiles();
+        assertEquals(0, Omerta.run(transcript.terminal(), all.toArray(String[]::new)), transcript::err);
+        return transcript.out();
+    }
+
+    @Test
+    void filesOfSeveralFoldersAreEachFetchedFromTheirOwn(@TempDir Path here) throws IOException {
+        for (String folder : List.of("one", "two")) {
+            Files.createDirectory(here.resolve(folder));
+            Files.writeString(here.resolve(folder).resolve("a"), "a of " + folder);
+            Files.writeString(here.resolve(folder).resolve("b"), "b of " + folder);
+        }
+        output(consumer, "machine", "copy", here + "/one", here + "/two", id + ":/root");
+
+        output(consumer, "machine", "copy", id + ":one/a", id + ":/root/two/b", here + "/back");
+
+        assertEquals("a of one", Files.readString(here.resolve("back/a")));
+        assertEquals("b of two", Files.readString(here.resolve("back/b")));
+    }
+
+    @Test
+    void aPortAtWhichNothingListensIsAnError() throws Exception {
+        List<String> words = new ArrayList<>(ThisProgram.words(PortPipe.class.getName()));
+        words.addAll(List.of(consumer.machineSocket().toString(), id, "81"));
+        Process pipe = new ProcessBuilder(words).redirectErrorStream(true).start();
+
+        assertEquals(
+                "error: nothing listens at port 81 of the machine " + id + "\n",
+                new String(pipe.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        assertEquals(1, pipe.waitFor());
+    }
+
+    @Test
+    void aMachineThatRunsIsNotListedAsFreeOfCharge() {
+        String list = output(consumer, "machine", "list");
+
+        assertTrue(list.matches("(?s).*" + id + " +running .* 2 +at its end .*"), list);
+    }
+
+    @Test
+    void aStopNamesTheMachinesOfBothSides() {
+        assertTrue(StopNotice.lines(consumer).get(0).startsWith("leaves the rented machine " + id));
+        assertTrue(StopNotice.lines(devnet.folders().get(0))
+                .get(0)
+                .matches("ends machine " + id + " of .*: running, 192 MiB, for .*"));
+    }
+}
