@@ -22,4 +22,5 @@ workload:
   metered: {laptops: {fraction: 1}, awake_hours: 8, lock_duration: 1 h}
 expect:
   - {id: nine-of-ten-accept, metric: books.accepted, over: mean, at_least: 90}
+  - {id: loss-pauses-no-machine, metric: metering.network_pauses, over: every, at_most: 0}
 report: {lead: [books.accepted]}

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is measured of money when whole peers go and come back. */
 class AbsentPeersTest {
@@ -35,6 +37,23 @@ class AbsentPeersTest {
                 "workload.locks=[{at: 10 min, consumer: node_0, provider: node_1, amount: 1 cr}]");
         assertEquals(1.0, seen.get("metering.ended"));
         assertEquals(0, seen.getOrDefault("metering.ahead", Double.NaN), 10, "one receipt may be on its way");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "type: pause, nodes: [node_0]|0",
+                "type: crash, nodes: [node_0]|0",
+                "type: loss, nodes: [node_0], probability: 1|1"
+            })
+    void aPauseIsPutDownToTheNetworkOnlyIfBothSidesWereThere(String fault, double ofNetwork) {
+        Map<String, Double> seen = run(
+                "duration=1 h",
+                "faults=[{" + fault + ", at: 15 min, duration: 2 min}]",
+                "workload.locks=[{at: 10 min, consumer: node_0, provider: node_1, amount: 1 cr}]");
+        assertEquals(1.0, seen.get("metering.pauses"));
+        assertEquals(ofNetwork, seen.get("metering.network_pauses"));
     }
 
     private static Map<String, Double> run(String... changes) {

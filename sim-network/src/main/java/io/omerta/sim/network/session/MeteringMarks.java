@@ -24,11 +24,30 @@ final class MeteringMarks implements SessionListener {
     private static final double MICROS = 1e6;
     private static final double NANOS_PER_SECOND = 1e9;
 
+    /** A consumer that is there takes a step every 10 s, and a provider every 50 s: who takes none for longer was away. */
+    private static final long CONSUMER_GAP_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private static final long PROVIDER_GAP_NANOS = TimeUnit.SECONDS.toNanos(55);
+
+    /** A machine pauses at most a minute after its last receipt, and the next one is due ten seconds after a return. */
+    private static final long CAUSE_NANOS = TimeUnit.SECONDS.toNanos(70);
+
     /** One session as both sides see it. */
     private static final class Metered {
         private long askedNanos = -1;
         private boolean began;
+
+        /** Whether the consumer knows of its machine, and so takes its steps. */
+        private boolean isMetered;
+
         private int pauses;
+        private int pausesWhileThere;
+        private long consumerNanos;
+        private long providerNanos;
+
+        /** Until when pauses are put down to an absence of either side. */
+        private long excusedNanos;
+
         private boolean isPaused;
         private boolean honestProvider;
         private boolean honestConsumer;
@@ -67,6 +86,11 @@ final class MeteringMarks implements SessionListener {
             case "01@2.Consumer" -> {
                 Metered session = session(key);
                 session.honestConsumer = honest.test(node);
+                if (session.isMetered && timeNanos - session.consumerNanos > CONSUMER_GAP_NANOS) {
+                    session.excusedNanos = timeNanos + CAUSE_NANOS;
+                }
+                session.isMetered = state.equals("METERED");
+                session.consumerNanos = timeNanos;
                 session.signedMicros = Math.max(session.signedMicros, number(outcome.next(), "total"));
                 session.rateMicros = rate(outcome.next());
                 // From then on it does not matter when the machine notices.
@@ -81,6 +105,10 @@ final class MeteringMarks implements SessionListener {
         Metered session = session(key);
         session.honestProvider = honest.test(node);
         session.rateMicros = rate(machine);
+        if (session.began && timeNanos - session.providerNanos > PROVIDER_GAP_NANOS) {
+            session.excusedNanos = timeNanos + CAUSE_NANOS;
+        }
+        session.providerNanos = timeNanos;
         boolean runs = state.equals("RUNNING") || state.equals("RUNNING_OUT");
         if (runs && !session.began) {
             session.began = true;
@@ -90,6 +118,8 @@ final class MeteringMarks implements SessionListener {
         }
         if (state.equals("PAUSED") && session.began && !session.isPaused && !session.left) {
             session.pauses++;
+            boolean isAway = session.isMetered && timeNanos - session.consumerNanos > CONSUMER_GAP_NANOS;
+            session.pausesWhileThere += isAway || timeNanos <= session.excusedNanos ? 0 : 1;
         }
         session.isPaused = state.equals("PAUSED");
         session.receivedMicros = number(machine, "total");
@@ -120,8 +150,10 @@ final class MeteringMarks implements SessionListener {
         double ahead = 0;
         double taken = 0;
         long pauses = 0;
+        long pausesWhileThere = 0;
         long ended = 0;
         for (Metered session : sessions.values()) {
+            pausesWhileThere += session.honestProvider && session.honestConsumer ? session.pausesWhileThere : 0;
             if (!session.ended || session.rateMicros == 0) {
                 continue;
             }
@@ -145,6 +177,11 @@ final class MeteringMarks implements SessionListener {
                 "s",
                 firstSeconds.quantileNanos(0.5) / NANOS_PER_SECOND));
         seen.add(new Observation("metering.pauses", "pauses of machines between honest peers", "", pauses));
+        seen.add(new Observation(
+                "metering.network_pauses",
+                "pauses while both honest peers were awake and running: the network's doing",
+                "",
+                pausesWhileThere));
         seen.add(new Observation("metering.unpaid", "the most that an honest provider served unpaid", "s", unpaid));
         seen.add(new Observation(
                 "metering.ahead", "the most that an honest consumer paid for more than it was served", "s", ahead));
