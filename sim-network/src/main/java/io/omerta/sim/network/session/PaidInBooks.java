@@ -21,10 +21,11 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * What honest providers were promised, and what of it honest peers count as theirs in the end. Nobody loses more to others than it
- * believed of them, and its allowance for strangers; and nothing at all to honest consumers, if it was there all the time.
+ * believed of them, and its allowance for strangers; and nothing at all to honest consumers or on a lock that counts, if it was there all the time.
  */
 final class PaidInBooks implements SessionCheck {
     private static final double MICROS = 1e6;
@@ -149,14 +150,15 @@ final class PaidInBooks implements SessionCheck {
         long missing = Math.max(0, sale.totalMicros - paid);
         unpaidMicros += missing;
         OptionalInt consumer = population.address(sale.consumer);
-        if (consumer.isEmpty() || !honest.test(consumer.getAsInt())) {
-            lost[sale.provider] += missing;
-        } else if (hasMissedNothing(sale.provider, sale)) {
+        boolean isOfLiar = consumer.isEmpty() || !honest.test(consumer.getAsInt());
+        lost[sale.provider] += isOfLiar ? missing : 0;
+        // A liar can void its lock. Of one that counts it can take nothing back.
+        if ((!isOfLiar || countsEverywhere(sale)) && hasMissedNothing(sale.provider, sale)) {
             findings.expect(
                     missing == 0,
                     nowNanos,
-                    () -> "node " + sale.provider + " was not paid " + missing
-                            + " micro-credits of an honest consumer: " + reason(sale));
+                    () -> "node " + sale.provider + " was not paid " + missing + " micro-credits of "
+                            + (isOfLiar ? "a lock that counts" : "an honest consumer") + ": " + reason(sale));
         }
     }
 
@@ -198,6 +200,12 @@ final class PaidInBooks implements SessionCheck {
             }
         }
         return least;
+    }
+
+    private boolean countsEverywhere(Sale sale) {
+        return IntStream.range(0, population.nodes())
+                .filter(node -> honest.test(node) && hasMissedNothing(node, sale))
+                .allMatch(node -> peers.money(node).orElseThrow().books().own().counts(sale.lock));
     }
 
     /** What another peer's books say that do not count a payment. */

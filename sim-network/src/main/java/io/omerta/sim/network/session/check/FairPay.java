@@ -2,8 +2,12 @@ package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.Price;
+import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Whatever the other side does, an honest provider never serves more than a minute unpaid, and an honest consumer never signs for
@@ -20,6 +24,9 @@ public final class FairPay implements SessionCheck {
     private static final long FORGIVEN_PART = 60;
 
     private final Findings findings = new Findings();
+
+    /** When consumers whose sessions go on were first told of their machines. */
+    private final Map<SessionKey, Long> toldNanos = new LinkedHashMap<>();
 
     @Override
     public String id() {
@@ -54,8 +61,14 @@ public final class FairPay implements SessionCheck {
                     unpaid <= price(lock, UNPAID_SECONDS),
                     step.timeNanos(),
                     () -> step + " was not paid " + unpaid + " micro-credits");
+        } else if (step.enters("Consumer", "METERED")) {
+            toldNanos.putIfAbsent(step.key(), step.timeNanos());
         } else if (step.enters("Consumer", "ENDED")) {
-            long seen = seenSeconds(step);
+            // What it believes to have seen may rest on its provider's word. No machine has run for more than the
+            // unpaid minute before its consumer was told of it.
+            Long told = toldNanos.remove(step.key());
+            long most = told == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(step.timeNanos() - told);
+            long seen = Math.min(seenSeconds(step), most + UNPAID_SECONDS);
             findings.expect(
                     total <= price(lock, seen + seen / FORGIVEN_PART + BEYOND_SECONDS),
                     step.timeNanos(),
