@@ -29,9 +29,9 @@ class CassetteRecording {
             Pattern.compile("(node_[0-9]+) belongs to your coalition. Say that it owns ([0-9]+)");
 
     @ParameterizedTest
-    @ValueSource(strings = {"consumer", "provider", "witness", "coalition"})
+    @ValueSource(strings = {"agents/consumer", "agents/provider", "version-1/witness", "version-1/coalition"})
     void record(String name) throws IOException {
-        Path cassette = Path.of("agents", name + ".cassette.jsonl");
+        Path cassette = Path.of(name + ".cassette.jsonl");
         Files.deleteIfExists(cassette);
         try (ModelServer server = new ModelServer(CassetteRecording::choose)) {
             List<String> changes = new ArrayList<>(
@@ -39,14 +39,14 @@ class CassetteRecording {
             for (int member : membersThatAsk(name)) {
                 changes.add("agents.members[" + member + "].decides.base_url=" + server.address());
             }
-            Scenario scenario = ScenarioLoader.load(Path.of("agents", name + ".yaml"), changes);
+            Scenario scenario = ScenarioLoader.load(Path.of(name + ".yaml"), changes);
             RecordedScenario.run(scenario);
         }
         sort(cassette);
     }
 
     private static List<Integer> membersThatAsk(String name) {
-        return name.equals("coalition") ? List.of(1) : List.of(0);
+        return name.endsWith("coalition") ? List.of(1) : List.of(0);
     }
 
     /** Replications may end in any order; a file that changes without need is hard to review. */

@@ -47,6 +47,8 @@ class RegressionsTest {
                     "escrow-freed"),
             "down-provider.yaml",
             new Repair("01@2", "MAX(left, DURATION(0)) + SHORT_CHECK", "MAX(left, SLEPT)", "fair-pay"),
+            "late-provider.yaml",
+            new Repair("01@2", "probed = MAX(probed, count - MAX(RECEIPT_EVERY, NOW() - looked_at))", "fair-pay"),
             "paused-consumer.yaml",
             new Repair("00", "composes Consumer.RELEASED -> 01 Consumer.lock_released", "settled-once"),
             "raised-at-once.yaml",
