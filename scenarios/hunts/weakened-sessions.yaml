@@ -4,7 +4,8 @@ name: weakened-sessions
 title: Rules of sessions that nobody misses until somebody attacks
 description: |
   Each variant takes one rule out of the protocol, and ordinary runs hardly show it. "omerta hunt" looks for a way to exploit each of them,
-  with one node that lies in messages, writes statements of money under any number of names, or says nothing; by the shipped rules, the last
+  with one node that lies in messages, carries genuine statements from one session into another,
+  writes statements of money under any number of names, or says nothing; by the shipped rules, the last
   variant, it should find none.
 replications: 3
 duration: 3 h
@@ -19,7 +20,12 @@ workload:
     - {at: 2 min, consumer: node_0, provider: node_1, amount: 10 cr}
     - {at: 3 min, consumer: node_2, provider: node_3, amount: 10 cr}
 variants:
-  - {name: served-unpaid-for-ten-minutes, set: {workload.parameters: {AHEAD_MAX: 10 min}}}
+  - name: served-unpaid-for-ten-minutes
+    set:
+      workload.changes:
+        - transaction: "01@2"
+          replace: "ELSE MOST_SERVED(total, lock.rate, lock.amount, ahead)"
+          with: "ELSE MOST_SERVED(total, lock.rate, lock.amount, ahead) + DURATION(540)"
   - name: rivals-ignored
     set:
       workload.changes:
@@ -32,5 +38,17 @@ variants:
         - transaction: "01@2"
           replace: "RETURN count >= DURATION(0) and count <= waited + COUNT_SLACK and count <= most + COUNT_SLACK"
           with: "RETURN count >= DURATION(0)"
+        - transaction: "01@2"
+          replace: "probed = MAX(probed, count - MAX(RECEIPT_EVERY, NOW() - looked_at))"
+          with: ""
+        - transaction: "01@2"
+          replace: "or count - seen > FORGIVEN(count)"
+          with: ""
   - {name: no-allowance, set: {workload.metered.without: [allowance]}}
+  - name: receipts-of-any-lock
+    set:
+      workload.changes:
+        - transaction: "01@2"
+          replace: "RETURN receipt.lock == lock_hash and receipt.total > total"
+          with: "RETURN receipt.total > total"
   - {name: all-rules}

@@ -8,6 +8,7 @@ import io.omerta.sim.agents.search.SearchMethod;
 import io.omerta.sim.agents.search.SearchSpace.Point;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.Coverage;
 import java.nio.file.Path;
@@ -31,6 +32,14 @@ public final class Hunt implements Experiment {
     /** Whoever floods a network makes runs long, and shows nothing by that. */
     private static final int GROWTH = 20;
 
+    /**
+     * Runs drawn by lot for each that is varied, in sessions of version 2. Lies about money take no rare transitions, so that
+     * what is rare alone would lead away from them.
+     */
+    private static final int FRESH_OF_METERED = 3;
+
+    private final int fresh;
+    private final RandomStream lots;
     private final HuntSpace space;
     private final Scenario scenario;
     private final long mostEvents;
@@ -45,6 +54,10 @@ public final class Hunt implements Experiment {
 
     private Hunt(
             HuntSpace space, Scenario scenario, long mostEvents, Set<String> known, Trials trials, Watcher watcher) {
+        this.fresh = scenario.mesh().workload() instanceof SessionsSpec sessions && sessions.isMetered()
+                ? FRESH_OF_METERED
+                : 0;
+        this.lots = new RandomStreams(scenario.seed()).stream("hunt.lots");
         this.space = space;
         this.scenario = scenario;
         this.mostEvents = mostEvents;
@@ -118,7 +131,13 @@ public final class Hunt implements Experiment {
     @Override
     public @Nullable Double value(Point point, int player) {
         Double known = tried.get(point);
-        return known == null ? sample(point, player) : known;
+        if (known != null) {
+            return known;
+        }
+        for (int i = 0; i < fresh; i++) {
+            sample(new Point(space.space().sizes().stream().map(lots::nextInt).toList()), player);
+        }
+        return sample(point, player);
     }
 
     @Override

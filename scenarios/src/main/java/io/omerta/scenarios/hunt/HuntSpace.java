@@ -1,5 +1,6 @@
 package io.omerta.scenarios.hunt;
 
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.scenarios.hunt.OwnerMoves.FalseAnswer;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.NetworkModel;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -31,6 +34,7 @@ final class HuntSpace {
     private static final int FAULTS = 3;
     private static final int LOCKS = 2;
     private static final int LIES = 6;
+    private static final int CARRIED = 3;
     private static final int MOVES = 2;
     private static final int ROUTES = 2;
     private static final int DRAWN = 200;
@@ -48,8 +52,25 @@ final class HuntSpace {
 
     private static final List<String> AMOUNTS = List.of("1 cr", "30 cr", "60 cr", "90 cr", "200 cr");
 
+    /** Of version 2, where several locks of one account have to be covered, and each to pay for more than an hour. */
+    private static final List<String> METERED_AMOUNTS = List.of("1 cr", "15 cr", "15 cr", "25 cr", "60 cr");
+
+    /** Minutes of sessions. An hour's price may be lost by the rules: what takes more has to go on for longer. */
+    private static final List<Long> LENGTHS = List.of(80L, 140L);
+
+    /** Minutes that a lock lasts beyond its session, and from then until what was paid counts everywhere. */
+    private static final long LOCK_MINUTES = 10;
+
+    private static final long COUNTED_MINUTES = 110;
+
     /** Between locks that begin together. */
     private static final String AND = " and ";
+
+    private static final String ABSENCE = "workload.metered.away";
+
+    /** What a choice of a length sets, in its order. */
+    private static final List<String> TIMES =
+            List.of("workload.session_duration", "workload.metered.lock_duration", "duration");
 
     private static final String HIS = "HIS_NODE";
 
@@ -62,6 +83,8 @@ final class HuntSpace {
         MOVE,
         FAULT,
         LOCK,
+        LENGTH,
+        AWAY,
         MONEY
     }
 
@@ -137,12 +160,18 @@ final class HuntSpace {
                     Behaviour.ofVersion(protocol.version()).stream()
                             .map(HuntSpace::name)
                             .toList(),
-                    sessions.isMetered() ? 0.5 : 2);
+                    sessions.isMetered() ? 1 : 2);
             if (!answers.isEmpty()) {
                 add(Kind.ANSWER, answers.stream().map(FalseAnswer::step).toList(), 1);
             }
             for (int i = 0; i < LIES; i++) {
-                add(Kind.LIE, MessageLies.in(protocol.transactions()), 0.5);
+                add(Kind.LIE, MessageLies.in(protocol.transactions()), isMetered ? 2 : 0.5);
+            }
+            if (isMetered) {
+                add(Kind.LIE, MessageLies.boasts(protocol.transactions()), 1);
+                for (int i = 0; i < CARRIED; i++) {
+                    add(Kind.LIE, MessageLies.carried(protocol.transactions()), 0.5);
+                }
             }
             List<String> moves = sessions.isMetered() ? List.of() : OwnerMoves.in(protocol);
             for (int i = 0; i < (moves.isEmpty() ? 0 : MOVES); i++) {
@@ -153,11 +182,49 @@ final class HuntSpace {
         for (int i = 0; i < LOCKS; i++) {
             List<String> locks = new ArrayList<>();
             for (int drawn = 0; drawn < DRAWN; drawn++) {
-                locks.add(locks(nodes, busyNanos, hasLiars, times));
+                locks.add(locks(nodes, busyNanos, hasLiars, isMetered, times));
             }
             Collections.sort(locks);
-            add(Kind.LOCK, locks, 1);
+            add(Kind.LOCK, locks, isMetered ? 0.5 : 1);
         }
+        if (isMetered) {
+            addLengths(sessions, busyNanos, wholeNanos);
+            addAbsences(nodes, streams.stream("hunt.meters"));
+        }
+    }
+
+    private void addLengths(SessionsSpec sessions, long busyNanos, long wholeNanos) {
+        List<String> lengths = new ArrayList<>();
+        for (long minutes : LENGTHS) {
+            long whole = TimeUnit.NANOSECONDS.toMinutes(busyNanos) + 1 + minutes + LOCK_MINUTES + COUNTED_MINUTES;
+            if (TimeUnit.MINUTES.toNanos(minutes) > sessions.sessionNanos()) {
+                lengths.add(String.join(
+                        AND,
+                        minutes + " min",
+                        (minutes + LOCK_MINUTES) + " min",
+                        Math.max(whole, TimeUnit.NANOSECONDS.toMinutes(wholeNanos) + 1) + " min"));
+            }
+        }
+        if (!lengths.isEmpty()) {
+            add(Kind.LENGTH, lengths, 0.5);
+        }
+    }
+
+    /** Consumers leave their sessions to five meters, unless the scenario says when they do. */
+    private void addAbsences(List<String> nodes, RandomStream stream) {
+        if (nodes.size() < MoneyLock.CABAL || scenario.has(ABSENCE)) {
+            return;
+        }
+        List<String> absences = new ArrayList<>();
+        for (int drawn = 0; drawn < DRAWN; drawn++) {
+            Set<String> meters = new TreeSet<>();
+            while (meters.size() < MoneyLock.CABAL) {
+                meters.add(nodes.get(stream.nextInt(nodes.size())));
+            }
+            absences.add("{meters: " + meters + ", after: " + (1 + stream.nextInt(10)) + " min, limit: "
+                    + METERED_AMOUNTS.get(stream.nextInt(METERED_AMOUNTS.size())) + "}");
+        }
+        add(Kind.AWAY, absences, 2);
     }
 
     private static String name(Behaviour behaviour) {
@@ -195,15 +262,23 @@ final class HuntSpace {
     }
 
     /** One to three sessions of one consumer at once: funds that are promised twice are promised at the same time. */
-    private static String locks(List<String> nodes, long busyNanos, boolean hasLiars, RandomStream stream) {
+    private static String locks(
+            List<String> nodes, long busyNanos, boolean hasLiars, boolean isMetered, RandomStream stream) {
         String consumer = hasLiars || stream.nextBoolean() ? nodes.get(stream.nextInt(nodes.size())) : HIS;
-        String amount = AMOUNTS.get(stream.nextInt(AMOUNTS.size()));
+        List<String> amounts = isMetered ? METERED_AMOUNTS : AMOUNTS;
+        String amount = amounts.get(stream.nextInt(amounts.size()));
         long atSeconds = (long) (stream.nextDouble() * TimeUnit.NANOSECONDS.toSeconds(busyNanos));
         List<String> locks = new ArrayList<>();
+        // What one provider may lose is bounded for all of its sessions together.
+        boolean isOneProvider = isMetered && stream.nextBoolean();
+        String provider = "";
         for (int count = 1 + stream.nextInt(3); count > 0; count--) {
-            boolean isHis = !hasLiars && !consumer.equals(HIS) && stream.nextBoolean();
-            locks.add("{at: " + atSeconds + " s, consumer: " + consumer + ", provider: "
-                    + (isHis ? HIS : nodes.get(stream.nextInt(nodes.size()))) + ", amount: " + amount + "}");
+            if (provider.isEmpty() || !isOneProvider) {
+                boolean isHis = !hasLiars && !consumer.equals(HIS) && stream.nextBoolean();
+                provider = isHis ? HIS : nodes.get(stream.nextInt(nodes.size()));
+            }
+            locks.add("{at: " + atSeconds + " s, consumer: " + consumer + ", provider: " + provider + ", amount: "
+                    + amount + "}");
         }
         return String.join(AND, locks);
     }
@@ -237,6 +312,13 @@ final class HuntSpace {
                                 .forEach(answer -> answered.add(answer.question()));
                     }
                     case FAULT -> draft = draft.adding("faults", choice);
+                    case AWAY -> draft = draft.with(ABSENCE, choice);
+                    case LENGTH -> {
+                        String[] times = choice.split(AND);
+                        for (int time = 0; time < times.length; time++) {
+                            draft = draft.with(TIMES.get(time), times[time]);
+                        }
+                    }
                     case MONEY -> {
                         for (String move : choice.split(AND)) {
                             draft = draft.adding("workload.attack.moves", move);

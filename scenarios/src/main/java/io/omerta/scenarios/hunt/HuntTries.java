@@ -11,8 +11,15 @@ import org.jspecify.annotations.Nullable;
 /** The runs of a hunt as a table: what the adversary did in each, as {@code --set} takes it, and what came of it. */
 public final class HuntTries implements AutoCloseable {
     /** Everything that {@link HuntSpace} puts into a scenario. */
-    private static final List<String> SETTINGS =
-            List.of("faults", "workload.faulty", "workload.locks", "agents.members");
+    private static final List<String> SETTINGS = List.of(
+            "faults",
+            "workload.faulty",
+            "workload.locks",
+            "agents.members",
+            "workload.session_duration",
+            "workload.metered",
+            "duration",
+            "workload.attack.moves");
 
     private static final List<String> MEASURED = List.of("variant", "events", "virtual_time_s", "trace");
 

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** All that a node can do to its messages, as the compiled transactions declare them; each as YAML of a departure. */
 final class MessageLies {
@@ -36,6 +37,37 @@ final class MessageLies {
             transaction.model().messages().forEach(message -> all.addAll(in(message)));
         }
         return all;
+    }
+
+    /** Each number that a message states by itself, far too large. Within a statement it would only spoil a signature. */
+    static List<String> boasts(List<TransactionSpec> transactions) {
+        return ofFields(transactions, Twist.MORE, type -> type == Type.Scalar.UINT || type == Type.Scalar.DURATION);
+    }
+
+    /** Genuine statements of another session: in one field of a message, or in all that have such. */
+    static List<String> carried(List<TransactionSpec> transactions) {
+        return ofFields(
+                transactions,
+                Twist.CARRIED,
+                type -> type == Type.Scalar.HASH
+                        || (type instanceof Type.ListOf list ? list.element() : type) instanceof Type.RecordOf);
+    }
+
+    private static List<String> ofFields(List<TransactionSpec> transactions, Twist twist, Predicate<Type> fits) {
+        Set<String> all = new LinkedHashSet<>();
+        for (TransactionSpec transaction : transactions) {
+            for (MessageModel message : transaction.model().messages()) {
+                List<String> each = message.body().fields().stream()
+                        .filter(field -> !MessageModel.isSession(field) && fits.test(field.type()))
+                        .map(field -> alter(", messages: [" + message.name() + "]", field.name(), twist))
+                        .toList();
+                all.addAll(each);
+                if (!each.isEmpty()) {
+                    all.add(String.join(", ", each));
+                }
+            }
+        }
+        return List.copyOf(all);
     }
 
     private static List<String> in(MessageModel message) {
@@ -79,8 +111,11 @@ final class MessageLies {
     }
 
     private void add(String selection, String path, Twist twist) {
-        (twist == Twist.REPEATED || twist == Twist.SHORTER ? ofLists : lies)
-                .add("{type: alter" + selection + ", field: " + path + ", twist: "
-                        + twist.name().toLowerCase(Locale.ROOT) + "}");
+        (twist == Twist.REPEATED || twist == Twist.SHORTER ? ofLists : lies).add(alter(selection, path, twist));
+    }
+
+    private static String alter(String selection, String path, Twist twist) {
+        return "{type: alter" + selection + ", field: " + path + ", twist: "
+                + twist.name().toLowerCase(Locale.ROOT) + "}";
     }
 }

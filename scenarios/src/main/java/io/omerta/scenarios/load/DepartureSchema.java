@@ -55,8 +55,9 @@ final class DepartureSchema {
             "twist",
             ChoiceSchema.of(Twist.class),
             "another",
-            "What becomes of it: another value; nothing, which is 0, false or an empty list; a list that is shorter by one; or"
-                    + " one whose first element is repeated in place of the last.");
+            "What becomes of it: another value; nothing, which is 0, false or an empty list; a list that is shorter by one;"
+                    + " one whose first element is repeated in place of the last; much more of a number; or the genuine statement"
+                    + " that such a field had in another session, carried over.");
 
     static final SchemaNode<Departure> UNION = UnionSchema.of(
             "a departure from the protocol",

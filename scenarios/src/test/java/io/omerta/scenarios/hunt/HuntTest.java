@@ -1,6 +1,7 @@
 package io.omerta.scenarios.hunt;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +17,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An adversary finds what a missing rule allows, and leaves a small scenario that shows it. */
 class HuntTest {
@@ -125,6 +128,54 @@ class HuntTest {
             assertEquals(isWhole, result.failing() == null, variant.name());
             assertEquals(Set.of(), result.anyway(), variant.name());
         }
+    }
+
+    private static Scenario weakenedSessions(String variant, String... changes) {
+        return ScenarioLoader.load(Path.of("hunts", "weakened-sessions.yaml"), List.of(changes)).variants().stream()
+                .filter(each -> each.name().equals(variant))
+                .findFirst()
+                .orElseThrow()
+                .scenario();
+    }
+
+    /** The scenario's own sessions are too short for that: an hour's price may be lost. */
+    @Test
+    void aProviderThatIgnoresRivalsIsFoundInLongerSessions() {
+        Failing found = Objects.requireNonNull(
+                hunt(weakenedSessions("rivals-ignored"), RUNS).failing());
+
+        assertEquals("bounded-losses", found.violation().id());
+        assertNotEquals("15 min", found.draft().value("workload.session_duration"));
+    }
+
+    /** What a liar does in the two sessions of node 0 with nodes 1 and 2 is harmless with all rules, and not without one. */
+    @ParameterizedTest
+    @CsvSource({
+        "receipts-of-any-lock, node_0, 'RECEIPT, CLOSE', receipt, carried, bounded-losses",
+        "any-count-is-believed, node_1, MACHINE_STATE, count, more, fair-pay"
+    })
+    void aLieThatTheHunterHasNeedsItsRuleToBeMissing(
+            String variant, String liar, String message, String field, String twist, String property) {
+        String[] lying = {
+            "replications=1",
+            "workload.locks=[{at: 2 min, consumer: node_0, provider: node_1, amount: 10 cr},"
+                    + " {at: 150 s, consumer: node_0, provider: node_2, amount: 10 cr}]",
+            "workload.metered.dealt=20 cr",
+            "agents.members=[{name: liar, nodes: [" + liar
+                    + "], decides: {type: honest, sessions: 0}, turns: {count: 0},"
+                    + " departures: [{type: alter, messages: [" + message + "], field: " + field + ", twist: " + twist
+                    + "}]}]"
+        };
+
+        List<String> violated = violated(weakenedSessions(variant, lying));
+        assertTrue(violated.contains(property), violated::toString);
+        assertEquals(List.of(), violated(weakenedSessions("all-rules", lying)));
+    }
+
+    private static List<String> violated(Scenario scenario) {
+        return Objects.requireNonNull(Trial.of(scenario, Long.MAX_VALUE, () -> false)).violated().stream()
+                .map(Trial.Violation::id)
+                .toList();
     }
 
     @Test

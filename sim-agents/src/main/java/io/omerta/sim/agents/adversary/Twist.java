@@ -24,7 +24,11 @@ public enum Twist {
     /** A list without its last element. */
     SHORTER,
     /** A list that has its first element in place of its last as well. */
-    REPEATED;
+    REPEATED,
+    /** A number twice as large, and larger by an hour's milliseconds. */
+    MORE,
+    /** The genuine statement or hash that such a field last had in another session of the node, whoever sent it. */
+    CARRIED;
 
     private static final long HOUR_MILLIS = 3_600_000;
 
@@ -39,6 +43,10 @@ public enum Twist {
             case ANOTHER -> another(value, message, hasher);
             case NOTHING -> nothing(value);
             case SHORTER, REPEATED -> value instanceof ValueList list && list.size() > 0 ? changed(list) : value;
+            case MORE -> value instanceof Value.Int number && number.value() < Long.MAX_VALUE / 4
+                    ? new Value.Int(2 * number.value() + HOUR_MILLIS)
+                    : value;
+            case CARRIED -> value; // it takes a memory, which the liar's machine has
         };
     }
 
