@@ -3,8 +3,8 @@ package io.omerta.protocol.crypto;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The identities of one simulation, whose signatures are some hundred times cheaper than real ones.
@@ -21,7 +21,8 @@ public final class SimulatedIdentities {
 
     private final long seed;
     private final Sha256Hasher hasher = new Sha256Hasher();
-    private final Map<PeerId, KeyedSigner> signers = new LinkedHashMap<>();
+    private final PeerIndex numbers = new PeerIndex();
+    private final List<KeyedSigner> signers = new ArrayList<>();
 
     /** @param seed of the simulation; the same seed gives the same identities */
     public SimulatedIdentities(long seed) {
@@ -32,15 +33,18 @@ public final class SimulatedIdentities {
     public Signer signer(long identity) {
         Value name = ValueList.of(new Value.Int(seed), new Value.Int(identity));
         PeerId peerId = PeerId.of(hasher.hash(PEER, name).toByteArray());
-        return signers.computeIfAbsent(
-                peerId, id -> new KeyedSigner(id, hasher.hash(SECRET, name).toByteArray()));
+        if (numbers.of(peerId) == PeerIndex.NONE) {
+            numbers.put(peerId, signers.size());
+            signers.add(new KeyedSigner(peerId, hasher.hash(SECRET, name).toByteArray()));
+        }
+        return signers.get(numbers.of(peerId));
     }
 
     /** Verifies signatures of the identities that exist. */
     public Verifier verifier() {
         return (signer, message, signature) -> {
-            KeyedSigner known = signers.get(signer);
-            return known != null && known.isSigned(message, signature);
+            int known = numbers.of(signer);
+            return known != PeerIndex.NONE && signers.get(known).isSigned(message, signature);
         };
     }
 }

@@ -13,64 +13,71 @@ public final class ReplayWindow {
     /** Pairs of sender and type that one window remembers. */
     public static final int ENTRIES_MAX = 1024;
 
-    private static final Entry[] NONE = {};
+    /** The words of an entry: its key, the highest number, and bit i for whether {@code highest - i} was seen. */
+    private static final int WORDS = 3;
 
-    private static final class Entry {
-        final PeerId sender;
-        final @Nullable Entry next;
-        long highest;
+    private static final int HIGHEST = 1;
+    private static final int SEEN = 2;
+    private static final long[] NO_WORDS = {};
+    private static final PeerId[] NOBODY = {};
 
-        /** Bit i: whether {@code highest - i} was seen. */
-        long seen = 1;
+    /** Side by side and searched from the newest on: a machine mostly hears what it heard last. */
+    private long[] words = NO_WORDS;
 
-        Entry(PeerId sender, long sequence, @Nullable Entry next) {
-            this.sender = sender;
-            this.highest = sequence;
-            this.next = next;
-        }
-    }
-
-    /** By the number of the type. */
-    private @Nullable Entry[] entries = NONE;
-
+    private PeerId[] senders = NOBODY;
     private int count;
 
     /** Why a message cannot be added, or null if it can. */
     @Nullable
     Refusal refusal(PeerId sender, int message, long sequence) {
-        Entry entry = find(sender, message);
-        if (entry == null) {
+        int entry = find(sender, message);
+        if (entry < 0) {
             return count == ENTRIES_MAX ? Refusal.TOO_MANY_SENDERS : null;
         }
-        long age = entry.highest - sequence;
-        return age >= 0 && (age >= Long.SIZE || (entry.seen >>> age & 1) != 0) ? Refusal.REPLAYED : null;
+        long age = words[entry + HIGHEST] - sequence;
+        return age >= 0 && (age >= Long.SIZE || (words[entry + SEEN] >>> age & 1) != 0) ? Refusal.REPLAYED : null;
     }
 
     /** Notes a message against which there is no {@link #refusal}. */
     void add(PeerId sender, int message, long sequence) {
-        Entry entry = find(sender, message);
-        if (entry == null) {
-            if (message >= entries.length) {
-                entries = Arrays.copyOf(entries, message + 16);
-            }
-            entries[message] = new Entry(sender, sequence, entries[message]);
-            count++;
+        int entry = find(sender, message);
+        if (entry < 0) {
+            begin(sender, message, sequence);
             return;
         }
-        long ahead = sequence - entry.highest;
+        long ahead = sequence - words[entry + HIGHEST];
         if (ahead <= 0) {
-            entry.seen |= 1L << -ahead;
+            words[entry + SEEN] |= 1L << -ahead;
         } else {
-            entry.seen = ahead >= Long.SIZE ? 1 : entry.seen << ahead | 1;
-            entry.highest = sequence;
+            words[entry + SEEN] = ahead >= Long.SIZE ? 1 : words[entry + SEEN] << ahead | 1;
+            words[entry + HIGHEST] = sequence;
         }
     }
 
-    private @Nullable Entry find(PeerId sender, int message) {
-        Entry entry = message < entries.length ? entries[message] : null;
-        while (entry != null && !entry.sender.equals(sender)) {
-            entry = entry.next;
+    private void begin(PeerId sender, int message, long sequence) {
+        if (count == senders.length) {
+            senders = Arrays.copyOf(senders, Math.max(12, 2 * count));
+            words = Arrays.copyOf(words, WORDS * senders.length);
         }
-        return entry;
+        int entry = WORDS * count;
+        senders[count++] = sender;
+        words[entry] = key(sender, message);
+        words[entry + HIGHEST] = sequence;
+        words[entry + SEEN] = 1;
+    }
+
+    /** The place of the entry's first word, or -1. */
+    private int find(PeerId sender, int message) {
+        long key = key(sender, message);
+        for (int place = count - 1; place >= 0; place--) {
+            if (words[WORDS * place] == key && senders[place].equals(sender)) {
+                return WORDS * place;
+            }
+        }
+        return -1;
+    }
+
+    private static long key(PeerId sender, int message) {
+        return sender.word(0) << Integer.SIZE | message;
     }
 }

@@ -44,19 +44,25 @@ final class NodeSurroundings implements Surroundings {
 
     private static final HashDomain NONCE = HashDomain.of("omerta.nonce");
 
-    private final Shared node;
-    private final Session session;
     private final Turn turn;
+    private Shared node;
+    private Session session;
 
-    NodeSurroundings(Shared node, Session session, Turn turn) {
-        this.node = node;
-        this.session = session;
+    @SuppressWarnings("NullAway.Init") // asked only after it was turned to a machine
+    NodeSurroundings(Turn turn) {
         this.turn = turn;
+    }
+
+    /** From now on they are those of that machine. */
+    NodeSurroundings of(Shared shared, Session machine) {
+        node = shared;
+        session = machine;
+        return this;
     }
 
     @Override
     public PeerId self() {
-        return node.identity().peerId();
+        return session.self;
     }
 
     @Override
@@ -86,9 +92,9 @@ final class NodeSurroundings implements Surroundings {
                         NONCE,
                         ValueList.ofOwned(
                                 node.identity().secret(),
-                                new Text(session.key.transaction()),
-                                session.key.session(),
-                                new Text(session.key.role()),
+                                session.part.program().name,
+                                session.id,
+                                session.part.name(),
                                 new Value.Int(session.draws++)));
     }
 
@@ -110,7 +116,10 @@ final class NodeSurroundings implements Surroundings {
     @Override
     public Value call(NativeModel function, List<Value> arguments) {
         NativeCall at = new NativeCall(self(), session(), nowMillis(), node.chain(), node.segments());
-        return turn.answers.answer(() -> node.natives().call(function, at, arguments));
+        NativeLibrary natives = node.natives();
+        return turn.answers == Answers.UNKEPT
+                ? natives.call(function, at, arguments)
+                : turn.answers.answer(() -> natives.call(function, at, arguments));
     }
 
     @Override

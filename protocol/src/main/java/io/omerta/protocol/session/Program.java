@@ -8,15 +8,18 @@ import io.omerta.protocol.envelope.KnownPayloads;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.wire.Text;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction that a node takes part in, with what guards each of its roles. */
 final class Program {
     /** What runs in one role. */
-    record Part(Program program, String role, MachineSpec machine, Admission admission) {}
+    record Part(Program program, String role, Text name, MachineSpec machine, Admission admission) {}
 
     final String id;
+    final Text name;
+    final int hashOfId;
 
     /** In declared order of the roles. */
     final Part[] parts;
@@ -34,12 +37,19 @@ final class Program {
         KnownPayloads known = new KnownPayloads(payloadsMax);
         // Names are compared with each other and with literals for every message: the same object is equal at once.
         this.id = transaction.model().id().intern();
+        this.name = new Text(id);
+        this.hashOfId = id.hashCode();
         this.messages = transaction.model().messages();
         this.forms = new Form[messages.size()];
         this.parts = transaction.machines().stream()
                 .map(machine -> {
                     String role = machine.model().name().intern();
-                    return new Part(this, role, machine, new Admission(transaction, role, hasher, verifier, known));
+                    return new Part(
+                            this,
+                            role,
+                            new Text(role),
+                            machine,
+                            new Admission(transaction, role, hasher, verifier, known));
                 })
                 .toArray(Part[]::new);
     }

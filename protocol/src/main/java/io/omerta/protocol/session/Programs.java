@@ -8,9 +8,7 @@ import io.omerta.protocol.envelope.EnvelopeWriter;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.KnownResults;
 import io.omerta.protocol.machine.TransactionSpec;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +22,7 @@ public final class Programs {
     /** Messages that one node remembers: hardly any of its own comes back. */
     private static final int MESSAGES_OF_ONE_NODE = 1;
 
-    private final Map<String, Program> programs = new LinkedHashMap<>();
+    private final Program[] programs;
     private final SegmentReader segments;
     private final EnvelopeWriter writer;
     private final KnownResults results;
@@ -33,7 +31,8 @@ public final class Programs {
     private @Nullable Turn spare;
     private @Nullable ChainStates states;
 
-    private Programs(Hasher hasher, Verifier verifier, int segmentsMax, int resultsMax) {
+    private Programs(Program[] programs, Hasher hasher, Verifier verifier, int segmentsMax, int resultsMax) {
+        this.programs = programs;
         this.results = new KnownResults(resultsMax);
         this.segments = new SegmentReader(hasher, verifier, segmentsMax);
         this.writer = new EnvelopeWriter(hasher);
@@ -47,12 +46,10 @@ public final class Programs {
      */
     public static Programs of(
             List<TransactionSpec> transactions, Hasher hasher, Verifier verifier, int segmentsMax, int messagesMax) {
-        Programs made = new Programs(hasher, verifier, segmentsMax, messagesMax);
-        for (TransactionSpec transaction : transactions) {
-            Program program = new Program(transaction, hasher, verifier, messagesMax);
-            made.programs.put(program.id, program);
-        }
-        return made;
+        Program[] programs = transactions.stream()
+                .map(transaction -> new Program(transaction, hasher, verifier, messagesMax))
+                .toArray(Program[]::new);
+        return new Programs(programs, hasher, verifier, segmentsMax, messagesMax);
     }
 
     /** Of one node alone. */
@@ -65,7 +62,7 @@ public final class Programs {
      * what follows from them in other transactions begins as before.
      */
     public Programs overFrom(long timeMillis, List<String> transactions) {
-        for (Program program : programs.values()) {
+        for (Program program : programs) {
             if (transactions.contains(program.id)) {
                 program.overFromMillis = timeMillis;
             }
@@ -112,7 +109,13 @@ public final class Programs {
     /** A transaction by its id, or null if nodes do not take part in it. */
     @Nullable
     Program find(String transaction) {
-        return programs.get(transaction);
+        int hash = transaction.hashCode();
+        for (Program program : programs) {
+            if (program.hashOfId == hash && program.id.equals(transaction)) {
+                return program;
+            }
+        }
+        return null;
     }
 
     EnvelopeWriter writer() {

@@ -11,6 +11,8 @@ final class Session {
     final Hash id;
     final Program.Part part;
 
+    final PeerId self;
+
     /** Who made the node begin it; the node itself for what its owner or another session began. */
     final PeerId opener;
 
@@ -56,6 +58,7 @@ final class Session {
         this.key = key;
         this.id = key.session();
         this.part = part;
+        this.self = self;
         this.opener = opener;
         this.isOwn = opener.equals(self);
         this.observer = observer.stepsOf(key);

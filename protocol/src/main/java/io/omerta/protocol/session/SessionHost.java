@@ -208,22 +208,23 @@ public final class SessionHost implements Machine {
             observer.refused(SessionRefusal.UNKNOWN_MACHINE, mail.message());
             return;
         }
-        List<Session> recipients = recipients(turn, program, mail);
-        for (int i = 0; i < recipients.size(); i++) {
-            admit(turn, recipients.get(i), mail);
-        }
-    }
-
-    private List<Session> recipients(Turn turn, Program program, Mail mail) {
         if (!mail.recipientRole().equals(MessageModel.EVERYONE)) {
-            Session session = addressed(turn, program.id, mail.session(), mail.recipientRole(), mail.sender());
-            return session == null ? List.of() : List.of(session);
+            Session session = addressed(turn, program, mail.session(), mail.recipientRole(), mail.sender());
+            if (session != null) {
+                admit(turn, session, mail);
+            }
+            return;
+        }
+        Session only = sessions.findOnly(program, mail.session());
+        if (only != null) {
+            admit(turn, only, mail);
+            return;
         }
         List<Session> present = sessions.find(program, mail.session());
         if (present.isEmpty()) {
             observer.refused(SessionRefusal.NO_SESSION, mail.message());
         }
-        return present;
+        present.forEach(session -> admit(turn, session, mail));
     }
 
     private Program.@Nullable Part part(String transaction, String role) {
@@ -232,10 +233,10 @@ public final class SessionHost implements Machine {
     }
 
     /** The machine of a role in a session, which may be new, or null if there is none and may be none. */
-    private @Nullable Session addressed(Turn turn, String transaction, Hash id, String role, PeerId opener) {
-        Program.Part part = part(transaction, role);
+    private @Nullable Session addressed(Turn turn, Program program, Hash id, String role, PeerId opener) {
+        Program.Part part = program.part(role);
         if (part == null) {
-            observer.refused(SessionRefusal.UNKNOWN_MACHINE, new SessionKey(transaction, id, role));
+            observer.refused(SessionRefusal.UNKNOWN_MACHINE, new SessionKey(program.id, id, role));
             return null;
         }
         Session known = sessions.find(part, id);
@@ -309,7 +310,12 @@ public final class SessionHost implements Machine {
 
     private void trigger(Turn turn, SessionCommand.Trigger trigger) {
         SessionKey key = trigger.session();
-        Session session = addressed(turn, key.transaction(), key.session(), key.role(), self);
+        Program program = programs.find(key.transaction());
+        if (program == null) {
+            observer.refused(SessionRefusal.UNKNOWN_MACHINE, key);
+            return;
+        }
+        Session session = addressed(turn, program, key.session(), key.role(), self);
         if (session != null) {
             step(turn, session, new MachineInput.Triggered(trigger.trigger(), trigger.arguments()));
         }
@@ -342,7 +348,7 @@ public final class SessionHost implements Machine {
     }
 
     private void take(Turn turn, Session session, MachineInput input) {
-        Surroundings surroundings = new NodeSurroundings(node, session, turn);
+        Surroundings surroundings = turn.surroundings.of(node, session);
         Outcome outcome = session.isCompared
                 ? turn.referee.step(session.part.machine(), session.configuration, input, surroundings)
                 : turn.stepper.step(session.part.machine(), session.configuration, input, surroundings);
@@ -368,9 +374,9 @@ public final class SessionHost implements Machine {
             session.hasActed = true;
             append(turn, append.body());
         } else if (effect instanceof MachineEffect.ArmTimer arm) {
-            session.deadlines.arm(arm.timer(), turn.afterMillis(arm.delayMillis()));
-            long delayNanos = turn.afterMillis(arm.delayMillis()) - turn.nowNanos;
-            turn.startTimer(timerName(session, arm.timer()), delayNanos);
+            long deadlineNanos = turn.afterMillis(arm.delayMillis());
+            session.deadlines.arm(arm.timer(), deadlineNanos);
+            turn.startTimer(timerName(session, arm.timer()), deadlineNanos - turn.nowNanos);
         } else if (effect instanceof MachineEffect.CancelTimer cancel) {
             session.deadlines.disarm(cancel.timer());
             turn.cancelTimer(timerName(session, cancel.timer()));

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The sessions of a node, within its limits. */
@@ -51,7 +50,27 @@ final class SessionTable {
     }
 
     private static int hash(Program.Part part, Hash id) {
-        return id.hashCode() + part.program().id.hashCode();
+        return hash(part.program(), id);
+    }
+
+    private static int hash(Program program, Hash id) {
+        return id.hashCode() + program.hashOfId;
+    }
+
+    /** The machine that a node has in a session of a transaction, or null if it has none or several. */
+    @Nullable
+    Session findOnly(Program program, Hash id) {
+        Session only = null;
+        for (int slot = sessions.first(hash(program, id)); slot != Slots.NONE; slot = sessions.next(slot)) {
+            Session session = sessions.get(slot);
+            if (session.part.program() == program && session.id.equals(id)) {
+                if (only != null) {
+                    return null;
+                }
+                only = session;
+            }
+        }
+        return only;
     }
 
     @Nullable
@@ -66,13 +85,11 @@ final class SessionTable {
 
     /** The machines that a node has in one session of a transaction, in the order of their roles. */
     List<Session> find(Program program, Hash id) {
-        List<Session> found = List.of();
+        List<Session> found = new ArrayList<>(0);
         for (Program.Part part : program.parts) {
             Session session = find(part, id);
             if (session != null) {
-                found = found.isEmpty()
-                        ? List.of(session)
-                        : Stream.concat(found.stream(), Stream.of(session)).toList();
+                found.add(session);
             }
         }
         return found;

@@ -26,6 +26,7 @@ final class Turn {
     final Stepper stepper;
     final Referee referee;
 
+    final NodeSurroundings surroundings = new NodeSurroundings(this);
     long nowNanos;
     Answers answers = Answers.UNKEPT;
     private final List<Call> calls = new ArrayList<>(0);

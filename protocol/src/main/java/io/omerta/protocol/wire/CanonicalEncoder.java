@@ -164,10 +164,15 @@ public final class CanonicalEncoder {
 
     private void writeNumber(int zero, long number) {
         int bytes = Tag.magnitudeBytes(number);
-        put(number >= 0 ? zero + bytes : zero - 1 - bytes);
-        for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8) {
-            put((int) (number >> shift));
+        byte[] to = buffer;
+        int at = length;
+        to[at] = (byte) (number >= 0 ? zero + bytes : zero - 1 - bytes);
+        long left = number;
+        for (int place = at + bytes; place > at; place--) {
+            to[place] = (byte) left;
+            left >>= Byte.SIZE;
         }
+        length = at + 1 + bytes;
     }
 
     private void writeLength(int count) {
@@ -205,6 +210,18 @@ public final class CanonicalEncoder {
         length += octets.length;
     }
 
+    /** Most names are one or two words, for which a copy of arrays takes longer to begin than to do. */
+    private void writeShort(byte[] octets) {
+        int rest = octets.length - Long.BYTES;
+        if (rest < 0 || rest > Long.BYTES) {
+            writeOctets(octets);
+        } else {
+            Words.write(buffer, length, Words.read(octets, 0));
+            Words.write(buffer, length + rest, Words.read(octets, rest));
+            length += octets.length;
+        }
+    }
+
     private void writeList(ValueList list) {
         put(Tag.LIST);
         writeLength(list.elements.length);
@@ -226,7 +243,7 @@ public final class CanonicalEncoder {
         StructShape shape = struct.shape();
         writeOctets(shape.encodedHeader);
         for (int i = 0; i < struct.values.length; i++) {
-            writeOctets(shape.encodedFields[i]);
+            writeShort(shape.encodedFields[i]);
             write(struct.values[i]);
         }
     }

@@ -53,7 +53,8 @@ public final class StructShape {
 
     /** @throws IllegalArgumentException if a name breaks the rule of {@link Names} or two fields have one name */
     public static StructShape of(String name, List<String> fields) {
-        String[] names = fields.toArray(String[]::new);
+        // Names are compared with literals, which are then equal at once.
+        String[] names = fields.stream().map(String::intern).toArray(String[]::new);
         Names.require("struct", name);
         for (String field : names) {
             Names.require("field", field);
@@ -66,7 +67,8 @@ public final class StructShape {
         for (int i = 0; i < names.length; i++) {
             encodedFields[i] = CanonicalEncoder.encodeName(names[i]);
         }
-        return new StructShape(name, names, CanonicalEncoder.encodeStructHeader(name, names.length), encodedFields);
+        return new StructShape(
+                name.intern(), names, CanonicalEncoder.encodeStructHeader(name, names.length), encodedFields);
     }
 
     /** Like {@link #of(String, List)}. */
@@ -96,7 +98,13 @@ public final class StructShape {
     }
 
     /** Place of a field, or -1. */
+    @SuppressWarnings("ReferenceEquality") // equal names mostly are the same object
     public int indexOf(String field) {
+        for (int i = 0; i < fields.length; i++) {
+            if (fields[i] == field) {
+                return i;
+            }
+        }
         for (int i = 0; i < fields.length; i++) {
             if (fields[i].equals(field)) {
                 return i;

@@ -27,15 +27,17 @@ public record AskedNode(
                 new SegmentReader(identity.hasher(), identity.verifier(), Programs.SEGMENTS_OF_ONE_NODE),
                 new ChainStates(trust, 1),
                 SessionLimits.DEFAULT);
-        return new NodeSurroundings(
-                shared,
-                new Session(
-                        key,
-                        Objects.requireNonNull(program.part(key.role())),
-                        identity.peerId(),
-                        identity.peerId(),
-                        SessionObserver.none(),
-                        Engine.FAST),
-                new Turn(Execution.ADAPTIVE, null).begin(nowNanos, Answers.live()));
+        return new Turn(Execution.ADAPTIVE, null)
+                .begin(nowNanos, Answers.live())
+                .surroundings
+                .of(
+                        shared,
+                        new Session(
+                                key,
+                                Objects.requireNonNull(program.part(key.role())),
+                                identity.peerId(),
+                                identity.peerId(),
+                                SessionObserver.none(),
+                                Engine.FAST));
     }
 }

@@ -21,6 +21,7 @@ public record MessageModel(String name, String sender, List<String> recipients, 
     private static final String SESSION_FIELD = "session_id";
 
     public MessageModel {
+        name = name.intern(); // compared with literals at every step
         recipients = List.copyOf(recipients);
     }
 

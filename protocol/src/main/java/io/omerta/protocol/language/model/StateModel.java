@@ -8,4 +8,9 @@ import io.omerta.protocol.language.source.Span;
  * @param idle whether the actor may wait here for ever
  * @param description for people, possibly empty
  */
-public record StateModel(String name, boolean initial, boolean terminal, boolean idle, String description, Span span) {}
+public record StateModel(String name, boolean initial, boolean terminal, boolean idle, String description, Span span) {
+
+    public StateModel {
+        name = name.intern(); // compared with literals at every step
+    }
+}

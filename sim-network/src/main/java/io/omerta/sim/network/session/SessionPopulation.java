@@ -3,6 +3,7 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.chain.SignedHeader;
+import io.omerta.protocol.crypto.PeerIndex;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.NodeIdentity;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -55,10 +55,10 @@ final class SessionPopulation {
     private final SessionsSpec spec;
     private final Identities identities;
     private final @Nullable NodeIdentity[] identity;
-    private final Map<PeerId, Integer> addresses = new LinkedHashMap<>();
+    private final PeerIndex addresses = new PeerIndex();
 
     /** The nodes of identities that owners have made during the run. */
-    private final Map<PeerId, Integer> aliases = new TreeMap<>();
+    private final PeerIndex aliases = new PeerIndex();
 
     private final int[] consumers;
     private final int[] providers;
@@ -164,14 +164,15 @@ final class SessionPopulation {
 
     /** Where a peer is reached, under whatever name. */
     OptionalInt address(PeerId peer) {
-        Integer node = aliases.get(peer);
-        return node == null ? known(peer) : OptionalInt.of(node);
+        int known = addresses.of(peer);
+        int node = known == PeerIndex.NONE ? aliases.of(peer) : known;
+        return node == PeerIndex.NONE ? OptionalInt.empty() : OptionalInt.of(node);
     }
 
     /** The node of a peer that was there before the run. */
     OptionalInt known(PeerId peer) {
-        Integer node = addresses.get(peer);
-        return node == null ? OptionalInt.empty() : OptionalInt.of(node);
+        int node = addresses.of(peer);
+        return node == PeerIndex.NONE ? OptionalInt.empty() : OptionalInt.of(node);
     }
 
     /**
@@ -197,19 +198,19 @@ final class SessionPopulation {
 
     /** What a peer was ever given, micro-credits. */
     long incomeMicros(PeerId peer) {
-        return addresses.containsKey(peer) ? spec.accounts().balanceMicros() : 0;
+        return known(peer).isPresent() ? spec.accounts().balanceMicros() : 0;
     }
 
     /** The most that can be served to a peer in all; an honest one uses the same funds again when they are free. */
     long creditMicros(PeerId peer) {
-        Integer node = addresses.get(peer);
-        return node == null || conducts[node] == null ? Long.MAX_VALUE : incomeMicros(peer);
+        int node = addresses.of(peer);
+        return node == PeerIndex.NONE || conducts[node] == null ? Long.MAX_VALUE : incomeMicros(peer);
     }
 
     /** Whether a provider has a machine when it says so. */
     boolean serves(PeerId provider) {
-        Integer node = addresses.get(provider);
-        return node == null || conducts[node] != Behaviour.IDLE_PROVIDER;
+        int node = addresses.of(provider);
+        return node == PeerIndex.NONE || conducts[node] != Behaviour.IDLE_PROVIDER;
     }
 
     /** Whether the machine of a session is there. */
