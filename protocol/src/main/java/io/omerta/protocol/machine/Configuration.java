@@ -90,6 +90,11 @@ public final class Configuration {
         return stateModel;
     }
 
+    /** Place of the state among those of the actor. */
+    public int stateNumber() {
+        return state;
+    }
+
     /** The value of a variable, {@link Value.Absent} for {@code null}. */
     public Value variable(int slot) {
         return store[slot];

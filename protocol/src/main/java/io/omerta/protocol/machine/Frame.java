@@ -23,7 +23,7 @@ final class Frame {
     KnownResults results;
 
     /** Instances by place of the actor, in properties; else empty. */
-    private final List<Value> instances;
+    private List<Value> instances;
 
     Value[] locals;
     private Value[] store;
@@ -65,6 +65,13 @@ final class Frame {
         if (locals.length < localsNeeded) {
             locals = new Value[localsNeeded];
         }
+    }
+
+    /** The evaluation of another property begins. */
+    void begin(List<Value> byActor, int localsNeeded) {
+        instances = byActor;
+        beginWork();
+        locals = new Value[localsNeeded];
     }
 
     void add(MachineEffect effect) {

@@ -66,24 +66,14 @@ public final class PropertySpec {
      * @param verifier for {@code VERIFY} and {@code SIGNED_BY}
      */
     public Verdict evaluate(Map<String, List<Instance>> instances, Hasher hasher, Verifier verifier) {
-        return evaluate(instances, hasher, verifier, Execution.ADAPTIVE, null);
+        Value[] none = {};
+        return evaluate(
+                new Frame(Execution.ADAPTIVE, new Evidence(hasher, verifier), none, none, List.of()), instances, null);
     }
 
-    /**
-     * Like the other one, for those who know what the property looks at.
-     *
-     * @param visible for each role, in declared order, the places of the only variables that are read; null for all
-     */
-    public Verdict evaluate(
-            Map<String, List<Instance>> instances,
-            Hasher hasher,
-            Verifier verifier,
-            Execution execution,
-            int @Nullable [][] visible) {
-        Value[] locals = new Value[model.locals()];
+    Verdict evaluate(Frame frame, Map<String, List<Instance>> instances, int @Nullable [][] visible) {
+        frame.begin(new Views(instances, visible), model.locals());
         try {
-            Frame frame = new Frame(
-                    execution, new Evidence(hasher, verifier), new Value[0], locals, new Views(instances, visible));
             return condition.truth(frame) ? HOLDS : VIOLATED;
         } catch (EvaluationFault evaluation) {
             return new Verdict.Undefined(evaluation.fault());

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -86,6 +87,7 @@ class ShippedScenariosTest {
                         run(queue == QueueKind.HEAP ? compared.get(i) : scenario, () -> new PrimitiveKernel(queue));
                 assertEquals(traces(expected), traces(actual), queue.name());
                 assertEquals(observations(expected), observations(actual), queue.name());
+                assertEquals(seen(expected), seen(actual), queue.name());
             }
         }
     }
@@ -182,6 +184,18 @@ class ShippedScenariosTest {
 
     private static List<?> observations(List<ReplicationFindings> findings) {
         return findings.stream().map(ReplicationFindings::observations).toList();
+    }
+
+    /** Checks tell how many cases they saw: one that asks for fewer steps than can touch it sees fewer than in the reference. */
+    private static List<?> seen(List<ReplicationFindings> findings) {
+        return findings.stream()
+                .map(each -> List.of(
+                        each.checks(),
+                        each.coverage(),
+                        each.records().stream()
+                                .map(records -> Arrays.deepToString(records.rows()))
+                                .toList()))
+                .toList();
     }
 
     private static List<Path> files() throws IOException {

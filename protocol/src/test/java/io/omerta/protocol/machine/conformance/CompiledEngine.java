@@ -22,6 +22,7 @@ import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.PropertyEvaluator;
 import io.omerta.protocol.machine.PropertySpec;
 import io.omerta.protocol.machine.Referee;
 import io.omerta.protocol.machine.Stepper;
@@ -102,9 +103,12 @@ final class CompiledEngine implements Engine.Run {
                 .findFirst()
                 .orElseThrow();
         Answers answers = new Answers(world);
-        PropertySpec.Verdict verdict =
-                property.evaluate(byRole, answers::hash, answers::verify, Execution.GENERATED, null);
-        assertEquals(property.evaluate(byRole, answers::hash, answers::verify, Execution.INTERPRETED, null), verdict);
+        PropertySpec.Verdict verdict = new PropertyEvaluator(answers::hash, answers::verify, Execution.GENERATED)
+                .evaluate(property, byRole, null);
+        assertEquals(
+                new PropertyEvaluator(answers::hash, answers::verify, Execution.INTERPRETED)
+                        .evaluate(property, byRole, null),
+                verdict);
         String within = property.model().deadline() == null ? "" : "within " + property.deadlineMillis() + " ";
         if (verdict instanceof PropertySpec.Verdict.Undefined undefined) {
             return within + "fault " + undefined.fault().kind();

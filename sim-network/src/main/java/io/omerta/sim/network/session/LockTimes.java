@@ -1,8 +1,11 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.network.session.check.Interest;
 import io.omerta.sim.network.session.check.SessionStep;
+import io.omerta.sim.network.session.check.StepWatcher;
 import io.omerta.sim.stats.DelayHistogram;
 import io.omerta.sim.stats.Observation;
 import java.util.LinkedHashMap;
@@ -11,14 +14,23 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** What honest consumers see of the service: how many of their locks are made, and how long that takes. */
-final class LockTimes {
+final class LockTimes implements StepWatcher {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Map<Hash, Long> askedNanos = new LinkedHashMap<>();
     private final DelayHistogram delays = new DelayHistogram(TimeUnit.HOURS.toNanos(1));
     private long asked;
 
-    void stepped(SessionStep step) {
+    @Override
+    public Interest interest(String transaction, ActorModel role) {
+        return transaction.startsWith("00") && role.name().equals("Consumer")
+                ? Interest.arrivals(state -> state.terminal() || state.name().equals("LOCKED"))
+                        .andOn(Interest.Occasion.TRIGGER)
+                : Interest.NONE;
+    }
+
+    @Override
+    public void stepped(SessionStep step) {
         if (!step.isOf("00") && !step.isOf("00@2") || !step.key().role().equals("Consumer")) {
             return;
         }

@@ -1,9 +1,12 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
+import io.omerta.sim.network.session.check.Interest;
 import io.omerta.sim.network.session.check.SessionStep;
+import io.omerta.sim.network.session.check.StepWatcher;
 import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.stats.Tally;
@@ -17,7 +20,7 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /** When the honest peers learn that somebody has contradicted himself, from the lock on by which he did. */
-final class ProofSpread {
+final class ProofSpread implements StepWatcher {
     private static final double MOST = 0.99;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -45,7 +48,13 @@ final class ProofSpread {
     }
 
     /** A machine of an honest peer took a step. */
-    void stepped(SessionStep step) {
+    @Override
+    public Interest interest(String transaction, ActorModel role) {
+        return Interest.arrivalsIn("SERVICE_PHASE");
+    }
+
+    @Override
+    public void stepped(SessionStep step) {
         if (step.isOf("00")
                 && step.enters("Provider", "SERVICE_PHASE")
                 && Variables.of(step.configuration(), "consumer") instanceof PeerId consumer) {

@@ -1,15 +1,18 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.network.session.check.Interest;
 import io.omerta.sim.network.session.check.SessionStep;
+import io.omerta.sim.network.session.check.StepWatcher;
 import io.omerta.sim.stats.Observation;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
 /** What happened how often, so that a run in which nothing happened does not pass for one in which nothing went wrong. */
-final class SessionMarks {
+final class SessionMarks implements StepWatcher {
     private long begun;
     private long locked;
     private final Set<Hash> refused = new LinkedHashSet<>();
@@ -31,11 +34,21 @@ final class SessionMarks {
         crashes++;
     }
 
-    void count(SessionStep step) {
+    /** An honest machine that has begun took an input. */
+    void took(MachineInput input) {
         steps++;
-        if (step.input() instanceof MachineInput.Expired) {
+        if (input instanceof MachineInput.Expired) {
             timeouts++;
         }
+    }
+
+    @Override
+    public Interest interest(String transaction, ActorModel role) {
+        return (role.name().equals("Witness") ? Interest.NONE : Interest.ARRIVALS).andSending(SessionStep.LOCK_RESULT);
+    }
+
+    @Override
+    public void stepped(SessionStep step) {
         if (step.isRefusal()) {
             refused.add(step.key().session());
         }

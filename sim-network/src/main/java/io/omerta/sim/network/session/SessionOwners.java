@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
@@ -156,11 +157,14 @@ final class SessionOwners {
                 + TimeUnit.NANOSECONDS.toMillis(spec.metered().lockNanos());
     }
 
-    /** A machine of a node has come into a state. */
+    /** Whether an owner may have something to do when its machine comes into a state. */
+    static boolean answer(StateModel state) {
+        return ANSWERED.contains(state.name());
+    }
+
+    /** A machine of a node has come into a state that owners {@link #answer}. */
     void arrived(int node, SessionKey key, Configuration machine) {
-        String name = machine.state().name();
-        String state = ANSWERED.contains(name) ? key.transaction() + "." + key.role() + "." + name : "";
-        switch (state) {
+        switch (key.transaction() + "." + key.role() + "." + machine.state().name()) {
             case "00.Consumer.RELEASED", "00.Consumer.FAILED", "02.Consumer.EXPIRED" -> free(node, key.session(), 0);
             case "02.Consumer.SETTLED", "02.Consumer.SETTLED_UNDER_PROTEST" -> {
                 if (Variables.of(machine, "settlement") instanceof Struct settlement

@@ -33,7 +33,6 @@ final class SessionProperties {
     /** A provider of version 2 that waits until it can rely on a lock begins so late, and is paid soon after the end. */
     private static final long LATEST_NANOS = TimeUnit.HOURS.toNanos(3);
 
-    /** Whether every check sees every step, whatever it says of its interest. */
     private final boolean showsAll;
 
     private final List<SessionCheck> checks;
@@ -104,10 +103,9 @@ final class SessionProperties {
         return checks;
     }
 
-    SessionCheck[] interestedIn(SessionCheck.Interest interest) {
-        return checks.stream()
-                .filter(check -> interest == (showsAll ? SessionCheck.Interest.ALL : check.interest()))
-                .toArray(SessionCheck[]::new);
+    /** Whether every check is to see every step, whatever it says of its interest. */
+    boolean showsAll() {
+        return showsAll;
     }
 
     /** Learns of accusations, which are no steps of machines. */

@@ -1,7 +1,10 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.network.session.check.Interest;
 import io.omerta.sim.network.session.check.SessionStep;
+import io.omerta.sim.network.session.check.StepWatcher;
 import io.omerta.sim.study.Records;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** When each session came how far, as its honest consumer and provider saw it. */
-final class SessionTimes {
+final class SessionTimes implements StepWatcher {
     private static final int CONSUMER = 0;
     private static final int PROVIDER = 1;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -34,7 +37,13 @@ final class SessionTimes {
 
     private final Map<Hash, double[]> sessions = new LinkedHashMap<>();
 
-    void stepped(SessionStep step) {
+    @Override
+    public Interest interest(String transaction, ActorModel role) {
+        return List.of("Consumer", "Provider").contains(role.name()) ? Interest.ARRIVALS : Interest.NONE;
+    }
+
+    @Override
+    public void stepped(SessionStep step) {
         int party = step.key().role().equals("Consumer")
                 ? CONSUMER
                 : step.key().role().equals("Provider") ? PROVIDER : -1;

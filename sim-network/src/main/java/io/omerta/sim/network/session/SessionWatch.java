@@ -3,7 +3,7 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.envelope.Refusal;
-import io.omerta.protocol.language.model.StateModel;
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.session.SessionKey;
@@ -11,13 +11,13 @@ import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.sim.block.Steps;
 import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.session.check.OnlyLiarsAccused;
 import io.omerta.sim.network.session.check.SessionBook;
 import io.omerta.sim.network.session.check.SessionCheck;
-import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.network.session.check.SignedBlock;
+import io.omerta.sim.network.session.check.StepAudience;
+import io.omerta.sim.network.session.check.StepWatcher;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,8 +34,9 @@ final class SessionWatch implements NodeLifecycle {
     private final SessionPopulation population;
     private final SessionBook book;
     private final List<SessionCheck> checks;
-    private final SessionCheck[] ofAllSteps;
-    private final SessionCheck[] ofArrivals;
+    private final List<StepWatcher> watchers;
+    private final boolean showsAll;
+    private final List<WatchedRole> roles = new ArrayList<>();
     private final SessionMarks marks;
     private final SessionOwners owners;
     private final OnlyLiarsAccused accusations;
@@ -68,8 +69,9 @@ final class SessionWatch implements NodeLifecycle {
         this.population = population;
         this.book = new SessionBook(population.nodes());
         this.checks = properties.all();
-        this.ofAllSteps = properties.interestedIn(SessionCheck.Interest.ALL);
-        this.ofArrivals = properties.interestedIn(SessionCheck.Interest.ARRIVALS);
+        this.watchers = new ArrayList<>(List.of(marks, locks, proofs, times, underWay));
+        this.watchers.addAll(checks);
+        this.showsAll = properties.showsAll();
         this.marks = marks;
         this.owners = owners;
         this.accusations = properties.accusations();
@@ -179,11 +181,43 @@ final class SessionWatch implements NodeLifecycle {
         paused = whether;
     }
 
+    /** What is the same for all machines of a role. */
+    private final class WatchedRole {
+        private final ActorModel actor;
+        private final StepAudience audience;
+        private final TransitionCounts.Counter counter;
+
+        /** By state. */
+        private final boolean[] isAnswered;
+
+        WatchedRole(String transaction, ActorModel actor) {
+            this.actor = actor;
+            this.audience = new StepAudience(watchers, transaction, actor, showsAll);
+            this.counter = transitions.of(actor);
+            this.isAnswered = new boolean[actor.states().size()];
+            for (int state = 0; state < isAnswered.length; state++) {
+                isAnswered[state] = SessionOwners.answer(actor.states().get(state));
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // all machines of one actor share its model
+    private WatchedRole role(String transaction, ActorModel actor) {
+        for (WatchedRole role : roles) {
+            if (role.actor == actor) {
+                return role;
+            }
+        }
+        roles.add(new WatchedRole(transaction, actor));
+        return roles.get(roles.size() - 1);
+    }
+
     private final class WatchedMachine implements SessionObserver.Steps {
         private final int node;
         private final SessionKey key;
         private final SessionBook.Entry entry;
-        private @Nullable StateModel state;
+        private @Nullable WatchedRole role;
+        private int state = -1;
 
         WatchedMachine(int node, SessionKey key) {
             this.node = node;
@@ -192,49 +226,30 @@ final class SessionWatch implements NodeLifecycle {
         }
 
         @Override
-        @SuppressWarnings("ReferenceEquality") // all machines of one actor share its states
         public void stepped(MachineInput input, Outcome outcome) {
-            boolean hasArrived = state != outcome.next().state();
-            if (hasArrived) {
-                state = outcome.next().state();
-            }
+            boolean hasArrived = state != outcome.next().stateNumber();
+            state = outcome.next().stateNumber();
             if (paused) {
                 return;
             }
-            long now = nowNanos.getAsLong();
-            transitions.count(outcome);
-            if (honest[node]) {
-                SessionStep step = entry.file(now, input, outcome);
-                if (step != null) {
-                    check(step);
-                }
-            } else if (population.conduct(node) != null) {
-                faulty.count(outcome);
+            if (role == null) {
+                role = role(key.transaction(), outcome.next().actor());
             }
-            if (hasArrived) {
+            long now = nowNanos.getAsLong();
+            role.counter.count(outcome);
+            if (!honest[node]) {
+                if (population.conduct(node) != null) {
+                    faulty.count(outcome);
+                }
+            } else if (entry.file(now, input, outcome, role.audience)) {
+                marks.took(input);
+            }
+            if (hasArrived && role.isAnswered[state]) {
                 owners.arrived(node, key, outcome.next());
             }
             owners.stepped(node, key, input, outcome);
             for (int i = 0; i < listeners.size(); i++) {
                 listeners.get(i).stepped(now, node, key, input, outcome);
-            }
-        }
-    }
-
-    private void check(SessionStep step) {
-        marks.count(step);
-        for (SessionCheck check : ofAllSteps) {
-            check.stepped(step);
-        }
-        if (step.isArrival() || step.input() instanceof MachineInput.Triggered) {
-            locks.stepped(step);
-        }
-        if (step.isArrival()) {
-            proofs.stepped(step);
-            times.stepped(step);
-            underWay.stepped(step);
-            for (SessionCheck check : ofArrivals) {
-                check.stepped(step);
             }
         }
     }

@@ -1,7 +1,10 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.network.session.check.Interest;
 import io.omerta.sim.network.session.check.SessionStep;
+import io.omerta.sim.network.session.check.StepWatcher;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.study.LevelPanel;
 import io.omerta.sim.study.LevelTimeline;
@@ -11,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /** How many sessions have begun and are neither settled nor given up, as their honest consumers see it. */
-final class SessionsUnderWay {
+final class SessionsUnderWay implements StepWatcher {
     /** States of a consumer after which nothing more can come of a session. */
     private static final Set<String> ENDS =
             new LinkedHashSet<>(List.of("SETTLED", "PAID", "RELEASED", "UNRELEASED", "FAILED", "ABANDONED"));
@@ -20,7 +23,13 @@ final class SessionsUnderWay {
     private final Set<Hash> open = new LinkedHashSet<>();
     private final Set<Hash> closed = new LinkedHashSet<>();
 
-    void stepped(SessionStep step) {
+    @Override
+    public Interest interest(String transaction, ActorModel role) {
+        return role.name().equals("Consumer") ? Interest.ARRIVALS : Interest.NONE;
+    }
+
+    @Override
+    public void stepped(SessionStep step) {
         if (!step.isArrival() || !step.key().role().equals("Consumer")) {
             return;
         }

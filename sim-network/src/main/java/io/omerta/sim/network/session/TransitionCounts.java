@@ -32,21 +32,31 @@ public final class TransitionCounts {
         this.roles = all.toArray(Counts[]::new);
     }
 
-    /** By identity: the machines of a run share their models, and equality would look at all that they hold. */
-    @SuppressWarnings("ReferenceEquality")
-    public void count(Outcome outcome) {
-        ActorModel actor = outcome.next().actor();
-        for (Counts role : roles) {
-            if (role.actor == actor) {
-                List<MachineEffect> effects = outcome.effects();
-                for (int i = 0; i < effects.size(); i++) {
-                    if (effects.get(i) instanceof MachineEffect.Moved moved) {
-                        role.taken[2 * moved.transition().index() + (moved.otherwise() ? 1 : 0)]++;
-                    }
+    /** Counts what the machines of one role do. */
+    record Counter(long[] taken) {
+        void count(Outcome outcome) {
+            List<MachineEffect> effects = outcome.effects();
+            for (int i = 0; i < effects.size(); i++) {
+                if (effects.get(i) instanceof MachineEffect.Moved moved) {
+                    taken[2 * moved.transition().index() + (moved.otherwise() ? 1 : 0)]++;
                 }
-                return;
             }
         }
+    }
+
+    /** By identity: the machines of a run share their models, and equality would look at all that they hold. */
+    @SuppressWarnings("ReferenceEquality")
+    Counter of(ActorModel actor) {
+        for (Counts role : roles) {
+            if (role.actor == actor) {
+                return new Counter(role.taken);
+            }
+        }
+        return new Counter(new long[2 * actor.transitions().size()]);
+    }
+
+    public void count(Outcome outcome) {
+        of(outcome.next().actor()).count(outcome);
     }
 
     public Coverage coverage() {

@@ -4,6 +4,7 @@ import io.omerta.protocol.chain.Cabal;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.SignedBody;
@@ -59,8 +60,8 @@ public final class AuthorizedLock implements SessionCheck {
     }
 
     @Override
-    public Interest interest() {
-        return Interest.ARRIVALS;
+    public Interest interest(String transaction, ActorModel role) {
+        return Interest.arrivalsIn("LOCKED");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.LinkedHashMap;
@@ -41,7 +42,7 @@ public final class Conservation implements SessionCheck {
     }
 
     @Override
-    public Interest interest() {
+    public Interest interest(String transaction, ActorModel role) {
         return Interest.NONE;
     }
 

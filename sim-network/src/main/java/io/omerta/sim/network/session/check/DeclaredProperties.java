@@ -4,7 +4,7 @@ import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.Execution;
-import io.omerta.protocol.machine.Instance;
+import io.omerta.protocol.machine.PropertyEvaluator;
 import io.omerta.protocol.machine.PropertySpec;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Hash;
@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The invariants that protocol files declare, over all honest machines of a session, after every step of one of them that
@@ -31,9 +32,7 @@ public final class DeclaredProperties implements SessionCheck {
     /** By transaction and name. */
     private final Map<String, Map<String, Role>> roles = new LinkedHashMap<>();
 
-    private final Execution execution;
-    private final Hasher hasher;
-    private final Verifier verifier;
+    private final PropertyEvaluator evaluator;
     private final int oneIn;
     private final Findings findings = new Findings();
 
@@ -45,10 +44,8 @@ public final class DeclaredProperties implements SessionCheck {
     public DeclaredProperties(
             List<TransactionSpec> transactions, Hasher hasher, Verifier verifier, int oneIn, Execution execution) {
         transactions.forEach(transaction -> roles.put(transaction.model().id().intern(), rolesOf(transaction)));
-        this.hasher = hasher;
-        this.verifier = verifier;
+        this.evaluator = new PropertyEvaluator(hasher, verifier, execution);
         this.oneIn = oneIn;
-        this.execution = execution;
     }
 
     private static Map<String, Role> rolesOf(TransactionSpec transaction) {
@@ -89,22 +86,25 @@ public final class DeclaredProperties implements SessionCheck {
     }
 
     @Override
-    public void stepped(SessionStep step) {
-        Role role = roles.getOrDefault(step.key().transaction(), Collections.emptyMap())
-                .get(step.key().role());
-        if (role != null
-                && role.sight.isTouchedBy(step)
-                && isLookedAt(step.key().session())) {
-            evaluate(role, step);
-        }
+    public Interest interest(String transaction, ActorModel actor) {
+        Role role = role(transaction, actor.name());
+        return role == null ? Interest.NONE : role.sight.interest();
     }
 
-    private void evaluate(Role role, SessionStep step) {
-        Map<String, List<Instance>> session = step.session().get();
+    private @Nullable Role role(String transaction, String name) {
+        return roles.getOrDefault(transaction, Collections.emptyMap()).get(name);
+    }
+
+    @Override
+    public void stepped(SessionStep step) {
+        Role role = role(step.key().transaction(), step.key().role());
+        if (role == null || !isLookedAt(step.key().session())) {
+            return;
+        }
         for (Invariant invariant : role.invariants) {
             if (invariant.sight.isTouchedBy(step)) {
                 findings.expect(
-                        invariant.property.evaluate(session, hasher, verifier, execution, role.visible)
+                        evaluator.evaluate(invariant.property, step.session().get(), role.visible)
                                 instanceof PropertySpec.Verdict.Holds,
                         step.timeNanos(),
                         () -> invariant.property.model().name() + " after " + step);

@@ -1,5 +1,8 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
+import io.omerta.protocol.language.model.StateModel;
+
 /**
  * Every machine ends within the sum of its timeouts, whatever is lost (liveness by timeout alone). A machine whose session
  * runs waits for its settlement: for as long as that can take, and for ever where nothing is settled.
@@ -28,8 +31,8 @@ public final class EndsInTime implements SessionCheck {
     }
 
     @Override
-    public Interest interest() {
-        return Interest.ARRIVALS;
+    public Interest interest(String transaction, ActorModel role) {
+        return Interest.arrivals(StateModel::terminal);
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +45,11 @@ public final class EscrowFreed implements SessionCheck {
     @Override
     public Findings findings() {
         return findings;
+    }
+
+    @Override
+    public Interest interest(String transaction, ActorModel role) {
+        return Interest.arrivals(state -> isLeftToSettlement(state.name())).andSetting(List.of("in_session"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.session.SessionKey;
@@ -45,8 +46,8 @@ public final class FairPay implements SessionCheck {
     }
 
     @Override
-    public Interest interest() {
-        return Interest.ARRIVALS;
+    public Interest interest(String transaction, ActorModel role) {
+        return Interest.arrivalsIn("METERED", "ENDED");
     }
 
     @Override

@@ -24,6 +24,11 @@ public final class Findings {
         }
     }
 
+    /** So many more cases were found to be right. */
+    void held(long cases) {
+        checked += cases;
+    }
+
     /** Cases that were looked at. */
     public long checked() {
         return checked;

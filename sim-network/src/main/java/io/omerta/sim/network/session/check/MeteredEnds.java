@@ -1,5 +1,7 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
+import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
@@ -41,8 +43,8 @@ public final class MeteredEnds implements SessionCheck {
     }
 
     @Override
-    public Interest interest() {
-        return Interest.ARRIVALS;
+    public Interest interest(String transaction, ActorModel role) {
+        return Interest.arrivals(StateModel::terminal);
     }
 
     @Override

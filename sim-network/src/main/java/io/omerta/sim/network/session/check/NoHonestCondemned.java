@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.wire.Hash;
 import java.util.LinkedHashMap;
@@ -29,6 +30,11 @@ public final class NoHonestCondemned implements SessionCheck {
     @Override
     public Findings findings() {
         return findings;
+    }
+
+    @Override
+    public Interest interest(String transaction, ActorModel role) {
+        return Interest.NONE.andSending("WITNESS_FINAL_VOTE", "SETTLEMENT_SHARE");
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** No two honest parties, whatever their roles, ever hold different final results of one session (S4). */
@@ -26,6 +28,14 @@ public final class OneResult implements SessionCheck {
     @Override
     public Findings findings() {
         return findings;
+    }
+
+    @Override
+    public Interest interest(String transaction, ActorModel role) {
+        return transaction.equals("00")
+                ? Interest.NONE.andSetting(List.of("lock_hash"))
+                : Interest.arrivalsIn(
+                        "SESSION_COMPLETE", "SESSION_ENDED", "DONE", "SETTLED", "AWAITING_ACKNOWLEDGEMENTS", "CLOSED");
     }
 
     @Override

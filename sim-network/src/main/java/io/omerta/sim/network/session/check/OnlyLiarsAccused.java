@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.PeerId;
 
 /** Nobody who keeps to the protocol is ever proved a liar to an honest peer. */
@@ -22,7 +23,7 @@ public final class OnlyLiarsAccused implements SessionCheck {
     }
 
     @Override
-    public Interest interest() {
+    public Interest interest(String transaction, ActorModel role) {
         return Interest.NONE;
     }
 

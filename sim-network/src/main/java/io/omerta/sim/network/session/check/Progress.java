@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.workload.Recovery;
 import io.omerta.sim.network.workload.SessionsSpec.Reach;
@@ -61,8 +62,8 @@ public final class Progress implements SessionCheck {
     }
 
     @Override
-    public Interest interest() {
-        return Interest.ARRIVALS;
+    public Interest interest(String transaction, ActorModel role) {
+        return role.name().equals("Consumer") ? Interest.ARRIVALS : Interest.NONE;
     }
 
     @Override

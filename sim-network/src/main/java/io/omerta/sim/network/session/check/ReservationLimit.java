@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.PeerId;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
@@ -39,7 +40,7 @@ public final class ReservationLimit implements SessionCheck {
     }
 
     @Override
-    public Interest interest() {
+    public Interest interest(String transaction, ActorModel role) {
         return Interest.NONE;
     }
 

@@ -7,12 +7,15 @@ import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -40,14 +43,15 @@ public final class SessionBook {
             this.key = key;
         }
 
-        /** Files a step; null if the machine has not left its initial state. */
+        /** Files a step, and shows it to those who want to see it; false if the machine has not left its initial state. */
         @SuppressWarnings("ReferenceEquality") // a step that changes nothing leaves the same object
-        public @Nullable SessionStep file(long timeNanos, MachineInput input, Outcome outcome) {
+        public boolean file(long timeNanos, MachineInput input, Outcome outcome, StepAudience audience) {
             nowNanos = timeNanos;
             Configuration next = outcome.next();
             if (next.state().initial()) {
-                return null;
+                return false;
             }
+            steps++;
             Group others = group == null ? join() : group;
             Configuration before = configuration;
             if (next != before) {
@@ -57,12 +61,24 @@ public final class SessionBook {
             if (next.state().terminal() && others.hasEnded()) {
                 sessions.remove(new Name(key.transaction(), key.session()));
             }
-            return new SessionStep(timeNanos, node, peer, key, input, outcome, before, others);
+            long watchers = audience.of(before, input, outcome);
+            if (watchers != 0) {
+                audience.show(watchers, new SessionStep(timeNanos, node, peer, key, input, outcome, before, others));
+            }
+            return true;
+        }
+
+        private Instance instance() {
+            if (instance == null) {
+                instance = new Instance(peer, configuration());
+            }
+            return instance;
         }
 
         private Group join() {
             Group joined = sessions.computeIfAbsent(new Name(key.transaction(), key.session()), any -> new Group());
             group = joined;
+            joined.byRole = null;
             for (int i = 0; i < joined.entries.size(); i++) {
                 Entry earlier = joined.entries.get(i);
                 if (earlier.node == node && earlier.key.equals(key)) {
@@ -100,6 +116,7 @@ public final class SessionBook {
     private final BitSet down = new BitSet();
     private final long[] downSinceNanos;
     private final long[] downNanos;
+    private long steps;
     private long nowNanos;
     private long horizonNanos;
 
@@ -116,6 +133,7 @@ public final class SessionBook {
     /** The machines of one session of one transaction. */
     private static final class Group implements Supplier<Map<String, List<Instance>>> {
         private final List<Entry> entries = new ArrayList<>();
+        private @Nullable Map<String, List<Instance>> byRole;
 
         boolean hasEnded() {
             for (Entry entry : entries) {
@@ -126,17 +144,38 @@ public final class SessionBook {
             return true;
         }
 
+        void remove(Predicate<Entry> isGone) {
+            entries.removeIf(isGone);
+            byRole = null;
+        }
+
         @Override
         public Map<String, List<Instance>> get() {
-            Map<String, List<Instance>> byRole = new LinkedHashMap<>(4);
-            for (Entry entry : entries) {
-                if (entry.instance == null) {
-                    entry.instance = new Instance(entry.peer, entry.configuration());
+            if (byRole == null) {
+                Map<String, Instances> roles = new LinkedHashMap<>(4);
+                for (Entry entry : entries) {
+                    roles.computeIfAbsent(entry.key.role(), role -> new Instances())
+                            .entries
+                            .add(entry);
                 }
-                byRole.computeIfAbsent(entry.key.role(), role -> new ArrayList<>(5))
-                        .add(entry.instance);
+                byRole = Collections.unmodifiableMap(roles);
             }
             return byRole;
+        }
+    }
+
+    /** The machines of one role as they are when they are asked for. */
+    private static final class Instances extends AbstractList<Instance> {
+        private final List<Entry> entries = new ArrayList<>(5);
+
+        @Override
+        public Instance get(int place) {
+            return entries.get(place).instance();
+        }
+
+        @Override
+        public int size() {
+            return entries.size();
         }
     }
 
@@ -152,6 +191,11 @@ public final class SessionBook {
     /** Until when, after the last event of the run, everything is known to stay as it is. */
     public long horizonNanos() {
         return horizonNanos;
+    }
+
+    /** How many steps were filed. */
+    public long steps() {
+        return steps;
     }
 
     /** Virtual time of the last event. */
@@ -182,7 +226,7 @@ public final class SessionBook {
     /** A node does not count from now on. */
     public void forget(int node) {
         forgotten.set(node);
-        sessions.values().forEach(group -> group.entries.removeIf(entry -> entry.node == node));
+        sessions.values().forEach(group -> group.remove(entry -> entry.node == node));
     }
 
     /** Whether a node does not count any more. */
@@ -193,8 +237,7 @@ public final class SessionBook {
     /** A machine is no more, though it has not ended. */
     public void forget(int node, SessionKey key) {
         Name name = new Name(key.transaction(), key.session());
-        List<Entry> entries = sessions.getOrDefault(name, new Group()).entries;
-        entries.removeIf(entry -> entry.node == node && entry.key.equals(key));
+        sessions.getOrDefault(name, new Group()).remove(entry -> entry.node == node && entry.key.equals(key));
     }
 
     /** The machines that have not ended. */

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.session.check;
 
 /** A property of all sessions, checked after every event. Sees honest nodes only; changes nothing. */
-public interface SessionCheck {
+public interface SessionCheck extends StepWatcher {
     /** Machine name, unique among the checks. */
     String id();
 
@@ -9,23 +9,6 @@ public interface SessionCheck {
     String statement();
 
     Findings findings();
-
-    /** Which steps can touch a property. */
-    enum Interest {
-        NONE,
-
-        /** Those by which a machine comes into another state. */
-        ARRIVALS,
-
-        ALL
-    }
-
-    /** It need not be shown other steps, and makes nothing of them if it is. */
-    default Interest interest() {
-        return Interest.ALL;
-    }
-
-    default void stepped(SessionStep step) {}
 
     default void signed(SignedBlock block) {}
 

@@ -31,6 +31,9 @@ public record SessionStep(
         Outcome outcome,
         @Nullable Configuration before,
         Supplier<Map<String, List<Instance>>> session) {
+    /** The message in which witnesses tell what they have decided. */
+    public static final String LOCK_RESULT = "LOCK_RESULT_FOR_SIGNATURE";
+
     /** The machine after the step. */
     public Configuration configuration() {
         return outcome.next();
@@ -60,7 +63,7 @@ public record SessionStep(
         List<MachineEffect> effects = outcome.effects();
         for (int i = 0; i < effects.size(); i++) {
             if (effects.get(i) instanceof MachineEffect.Send send
-                    && send.message().name().equals("LOCK_RESULT_FOR_SIGNATURE")
+                    && send.message().name().equals(LOCK_RESULT)
                     && send.body().get("result") instanceof Struct result
                     && result.get("decision") instanceof Struct decision
                     && decision.get("status") instanceof Value.EnumMember status

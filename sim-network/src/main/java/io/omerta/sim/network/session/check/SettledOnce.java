@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.Hash;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -30,7 +31,7 @@ public final class SettledOnce implements SessionCheck {
     }
 
     @Override
-    public Interest interest() {
+    public Interest interest(String transaction, ActorModel role) {
         return Interest.NONE;
     }
 

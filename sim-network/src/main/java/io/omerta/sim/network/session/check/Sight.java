@@ -2,9 +2,12 @@ package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.explore.PropertyScope;
 import io.omerta.protocol.language.model.ActorModel;
+import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.PropertySpec;
+import io.omerta.protocol.wire.Value;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** What invariants look at in the machines of one role: a step that changes none of it leaves them as true as they were. */
@@ -12,10 +15,12 @@ final class Sight {
     /** Place of the first variable in what properties see of a machine: before it are its state and its identity. */
     private static final int FIRST_VARIABLE = 2;
 
+    private final ActorModel actor;
     private final PropertyScope.Reads reads;
     final int[] variables;
 
     private Sight(ActorModel actor, PropertyScope.Reads reads) {
+        this.actor = actor;
         this.reads = reads;
         this.variables = IntStream.range(0, actor.variables().size())
                 .filter(variable -> reads.isOfEverything() || reads.fields().contains(FIRST_VARIABLE + variable))
@@ -31,7 +36,21 @@ final class Sight {
                 .toList();
     }
 
-    @SuppressWarnings("ReferenceEquality") // what a step leaves alone stays the same object
+    /** At least the steps that touch it. */
+    Interest interest() {
+        if (reads.isOfEverything()) {
+            return Interest.ALL;
+        }
+        Predicate<StateModel> isTold = state -> reads.tells(state.name());
+        return Interest.arrivals(isTold)
+                .andLeaving(isTold)
+                .andSetting(IntStream.of(variables)
+                        .mapToObj(place -> actor.variables().get(place).name())
+                        .toList())
+                .andOn(Interest.Occasion.FIRST_STEP);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a step that changes nothing leaves the same object
     boolean isTouchedBy(SessionStep step) {
         Configuration before = step.before();
         Configuration after = step.configuration();
@@ -42,7 +61,7 @@ final class Sight {
             return false;
         }
         for (int variable : variables) {
-            if (before.variable(variable) != after.variable(variable)) {
+            if (!Value.areEqual(before.variable(variable), after.variable(variable))) {
                 return true;
             }
         }

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineEffect;
 import java.util.List;
 
@@ -23,6 +24,11 @@ public final class StepsHold implements SessionCheck {
     }
 
     @Override
+    public Interest interest(String transaction, ActorModel role) {
+        return Interest.NONE.andOn(Interest.Occasion.FAULT);
+    }
+
+    @Override
     public void stepped(SessionStep step) {
         List<MachineEffect> effects = step.outcome().effects();
         for (int i = 0; i < effects.size(); i++) {
@@ -32,5 +38,11 @@ public final class StepsHold implements SessionCheck {
             }
         }
         findings.expect(true, step.timeNanos(), () -> "");
+    }
+
+    /** The steps that it was not shown had no fault. */
+    @Override
+    public void ended(SessionBook book) {
+        findings.held(book.steps() - findings.checked());
     }
 }

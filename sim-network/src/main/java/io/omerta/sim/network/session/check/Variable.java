@@ -26,15 +26,16 @@ final class Variable {
         return place == NONE ? Value.Absent.INSTANCE : machine.variable(place);
     }
 
-    /** Whether a step set it. */
-    @SuppressWarnings("ReferenceEquality") // what a step leaves alone stays the same object
+    /** Whether a step changed it. */
+    @SuppressWarnings("ReferenceEquality") // a step that changes nothing leaves the same object
     boolean isSetBy(SessionStep step) {
         @Nullable Configuration before = step.before();
         if (before == null || before == step.configuration()) {
             return before == null;
         }
         int place = place(before.actor());
-        return place != NONE && before.variable(place) != step.configuration().variable(place);
+        return place != NONE
+                && !Value.areEqual(before.variable(place), step.configuration().variable(place));
     }
 
     @SuppressWarnings("ReferenceEquality") // all machines of one actor share its model

@@ -21,6 +21,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Value;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -206,11 +207,18 @@ final class Cases {
     private static SessionStep step(
             SessionBook book, int node, long second, SessionKey key, MachineSpec machine, MachineInput input) {
         Outcome outcome = machine.step(machine.initial(), input, unasked());
-        SessionStep step = book.entry(node, peer(node), key).file(second * SECOND, input, outcome);
-        if (step == null) {
+        List<SessionStep> shown = new ArrayList<>();
+        StepWatcher watcher = new StepWatcher() {
+            @Override
+            public void stepped(SessionStep step) {
+                shown.add(step);
+            }
+        };
+        StepAudience audience = new StepAudience(List.of(watcher), key.transaction(), machine.model(), false);
+        if (!book.entry(node, peer(node), key).file(second * SECOND, input, outcome, audience)) {
             throw new AssertionError("the machine is still in its initial state");
         }
-        return step;
+        return shown.get(0);
     }
 
     static SessionKey consumer() {
