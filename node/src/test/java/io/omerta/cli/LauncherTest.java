@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The real launcher around a stand-in build, which copies a jar that prints its arguments. */
 @DisabledOnOs(OS.WINDOWS)
@@ -45,6 +48,9 @@ class LauncherTest {
     static final class Echo {
         public static void main(String[] arguments) {
             System.out.println(System.getProperty("omerta.home") + " " + List.of(arguments));
+            if (List.of(arguments).contains("scenario.yaml")) {
+                System.out.println(ManagementFactory.getRuntimeMXBean().getInputArguments());
+            }
             System.exit(arguments.length);
         }
     }
@@ -76,6 +82,27 @@ class LauncherTest {
 
         assertEquals(home + " [run, two words, *]", ended.out().strip());
         assertEquals(3, ended.code());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "20 min, '', true",
+        "20 min, --replications=500, false",
+        "20 min, --set=network.nodes=5000, false",
+        "30 d, '', false",
+        "20min, '', false"
+    })
+    void onlyARunThatLooksShortDoesWithoutTheSecondCompiler(String duration, String option, boolean isShort)
+            throws Exception {
+        Files.writeString(
+                home.resolve("scenario.yaml"),
+                "replications: 3\r\nduration: " + duration
+                        + "\r\nnetwork: {nodes: 20}\r\nworkload: {type: sessions, sessions: 40}\r\n");
+
+        Ended ended = await(start(home.resolve("omerta"), "run", "scenario.yaml", option));
+
+        assertTrue(ended.out().contains("-XX:MaxInlineLevel"), ended.out() + ended.err());
+        assertEquals(isShort, ended.out().contains("-XX:TieredStopAtLevel=1"), ended.out());
     }
 
     @Test
@@ -163,7 +190,8 @@ class LauncherTest {
     private static Process start(Path program, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command);
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(program.getParent().toFile());
         builder.environment().remove("OMERTA_JAVA_OPTS");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         return builder.start();
