@@ -32,6 +32,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Every shipped scenario, scaled down, on both event lists and on the reference kernel; sessions with another engine on each. */
 class ShippedScenariosTest {
@@ -39,6 +41,7 @@ class ShippedScenariosTest {
     private static final long MOST_EVENTS = 300_000;
 
     @TestFactory
+    @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> heapWheelAndReferenceKernelGiveTheSameTraceAndObservations() throws IOException {
         return files().stream()
                 .map(file -> DynamicTest.dynamicTest(
