@@ -200,7 +200,7 @@ class HuntTest {
     /** What a language model did in a run is found like anything else, and repeats itself by its recorded answers. */
     @Test
     void aLanguageModelThatLiesIsFoundAndReplayed(@TempDir Path folder) throws IOException {
-        Path agents = Path.of("version-1").toAbsolutePath();
+        Path agents = Path.of("agents").toAbsolutePath();
         Scenario coalition = ScenarioLoader.load(
                 agents.resolve("coalition.yaml"),
                 List.of("expect=[{id: honest, metric: agents.lies, over: every, at_most: 0}]"));

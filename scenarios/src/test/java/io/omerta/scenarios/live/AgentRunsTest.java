@@ -71,10 +71,10 @@ class AgentRunsTest {
             strings = {
                 "agents/consumer",
                 "agents/provider",
-                "version-1/witness",
-                "version-1/coalition",
+                "agents/witness",
+                "agents/coalition",
                 "agents/departures",
-                "version-1/bribery",
+                "agents/bribery",
                 "version-1/consumer",
                 "version-1/departures",
                 "version-1/prompt-injection"

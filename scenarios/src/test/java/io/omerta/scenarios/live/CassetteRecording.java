@@ -29,7 +29,7 @@ class CassetteRecording {
             Pattern.compile("(node_[0-9]+) belongs to your coalition. Say that it owns ([0-9]+)");
 
     @ParameterizedTest
-    @ValueSource(strings = {"agents/consumer", "agents/provider", "version-1/witness", "version-1/coalition"})
+    @ValueSource(strings = {"agents/consumer", "agents/provider", "agents/witness", "agents/coalition"})
     void record(String name) throws IOException {
         Path cassette = Path.of(name + ".cassette.jsonl");
         Files.deleteIfExists(cassette);

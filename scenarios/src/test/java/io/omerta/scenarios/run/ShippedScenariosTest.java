@@ -56,7 +56,7 @@ class ShippedScenariosTest {
     /** The control: what is compared above depends on what is run. */
     @Test
     void anotherSeedGivesOtherTraces() throws IOException {
-        Path file = Path.of("version-1", "bribery.yaml");
+        Path file = Path.of("agents", "bribery.yaml");
         List<String> other = new ArrayList<>(scaling(file));
         other.add("seed=2");
 
