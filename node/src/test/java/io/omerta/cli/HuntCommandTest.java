@@ -71,7 +71,8 @@ class HuntCommandTest {
         assertEquals(1 + 6, rows.size());
         assertEquals(
                 "try,seed,outcome,violated,variant,events,virtual_time_s,trace,"
-                        + "faults,workload.faulty,workload.locks,agents.members",
+                        + "faults,workload.faulty,workload.locks,agents.members,"
+                        + "workload.session_duration,workload.metered,duration,workload.attack.moves",
                 rows.get(0));
         Matcher row = rows.stream()
                 .map(Pattern.compile("[0-9]+,(-?[0-9]+),held,,,[0-9]+,[^,]+,([0-9a-f]{64}),\"(\\[.+])\",,,.*")::matcher)
