@@ -2,12 +2,15 @@ package io.omerta.sim.network.session;
 
 import io.omerta.protocol.account.ChainTrust;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.sim.stats.Observation;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /** What comes of sessions in money and trust: who works for whom, who was paid, what was burnt. */
@@ -23,6 +26,10 @@ public final class SessionEconomy {
     private final ChainTrust trust;
     private final long[] paidMicros;
     private final List<List<Work>> days = new ArrayList<>();
+
+    /** The rates of the locks of version 2 that are served and not closed, by session. */
+    private final Map<Hash, Long> hourlyMicros = new LinkedHashMap<>();
+
     private long paidSeconds;
     private long burntMicros;
 
@@ -60,13 +67,22 @@ public final class SessionEconomy {
         paidSeconds += number(settlement, "paid_seconds");
     }
 
-    /** A provider of version 2 has closed a lock. */
-    void paid(int provider, long micros) {
-        paidMicros[provider] += micros;
+    /** A provider of version 2 begins to serve under a lock. */
+    void serves(Hash session, Struct lock) {
+        hourlyMicros.put(session, number(lock, "rate"));
     }
 
-    private static long number(Struct settlement, String field) {
-        return settlement.get(field) instanceof Value.Int number ? number.value() : 0;
+    /** It has closed the lock. */
+    void paid(int provider, Hash session, long micros) {
+        paidMicros[provider] += micros;
+        Long rate = hourlyMicros.remove(session);
+        if (rate != null && rate > 0) {
+            paidSeconds += Math.round(micros * 3600.0 / rate);
+        }
+    }
+
+    private static long number(Struct record, String field) {
+        return record.get(field) instanceof Value.Int number ? number.value() : 0;
     }
 
     /** How many nodes there are. */

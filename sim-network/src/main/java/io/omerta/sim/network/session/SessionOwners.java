@@ -181,10 +181,13 @@ final class SessionOwners {
                 if (Variables.of(machine, "closing") instanceof Struct closing
                         && closing.get("total") instanceof Value.Int total
                         && closed.add(key.session())) {
-                    economy.paid(node, total.value());
+                    economy.paid(node, key.session(), total.value());
                 }
             }
             case "01@2.Provider.STARTING" -> {
+                if (Variables.of(machine, "lock") instanceof Struct lock) {
+                    economy.serves(key.session(), lock);
+                }
                 if (own(node)) {
                     start(node, key, "ready");
                 }
