@@ -47,7 +47,6 @@ final class ProofSpread implements StepWatcher {
         this.creditMicros = creditMicros;
     }
 
-    /** A machine of an honest peer took a step. */
     @Override
     public Interest interest(String transaction, ActorModel role) {
         return Interest.arrivalsIn("SERVICE_PHASE");

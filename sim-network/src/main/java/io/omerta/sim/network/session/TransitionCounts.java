@@ -15,7 +15,7 @@ import java.util.Map;
 /** How often each transition of each machine was taken, its {@code else} counted by itself. */
 public final class TransitionCounts {
     /** Of one role: two counts for each transition, the second of its {@code else}. */
-    private record Counts(String transaction, ActorModel actor, long[] taken) {}
+    private record Counts(String transaction, ActorModel actor, Counter counter) {}
 
     private final Counts[] roles;
 
@@ -23,17 +23,20 @@ public final class TransitionCounts {
         List<Counts> all = new ArrayList<>();
         for (TransactionSpec transaction : transactions) {
             for (ActorModel actor : transaction.model().actors()) {
-                all.add(new Counts(
-                        transaction.model().id(),
-                        actor,
-                        new long[2 * actor.transitions().size()]));
+                all.add(new Counts(transaction.model().id(), actor, new Counter(actor)));
             }
         }
         this.roles = all.toArray(Counts[]::new);
     }
 
     /** Counts what the machines of one role do. */
-    record Counter(long[] taken) {
+    static final class Counter {
+        private final long[] taken;
+
+        private Counter(ActorModel actor) {
+            taken = new long[2 * actor.transitions().size()];
+        }
+
         void count(Outcome outcome) {
             List<MachineEffect> effects = outcome.effects();
             for (int i = 0; i < effects.size(); i++) {
@@ -49,10 +52,10 @@ public final class TransitionCounts {
     Counter of(ActorModel actor) {
         for (Counts role : roles) {
             if (role.actor == actor) {
-                return new Counter(role.taken);
+                return role.counter;
             }
         }
-        return new Counter(new long[2 * actor.transitions().size()]);
+        return new Counter(actor);
     }
 
     public void count(Outcome outcome) {
@@ -65,12 +68,15 @@ public final class TransitionCounts {
             Map<String, Long> counts = new LinkedHashMap<>();
             for (TransitionModel transition : role.actor.transitions()) {
                 String event = event(transition.event());
-                put(counts, name(role.actor, transition, transition.then(), event), role.taken[2 * transition.index()]);
+                put(
+                        counts,
+                        name(role.actor, transition, transition.then(), event),
+                        role.counter.taken[2 * transition.index()]);
                 if (transition.otherwise() != null) {
                     put(
                             counts,
                             name(role.actor, transition, transition.otherwise(), event + " else"),
-                            role.taken[2 * transition.index() + 1]);
+                            role.counter.taken[2 * transition.index() + 1]);
                 }
             }
             groups.put(role.transaction + " " + role.actor.name(), counts);
