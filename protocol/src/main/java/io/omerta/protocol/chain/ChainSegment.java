@@ -68,19 +68,25 @@ public record ChainSegment(List<Block> blocks) {
      * @param earlier the encoding of the segment of so many of them
      */
     public static ByteString encodeLonger(ByteString earlier, int earlierBlocks, List<Block> blocks) {
-        CanonicalEncoder encoder = new CanonicalEncoder();
+        List<Block> more = blocks.subList(earlierBlocks, blocks.size());
+        int bytes = 0;
+        for (Block block : more) {
+            bytes += block.encodedBytes();
+        }
+        CanonicalEncoder encoder = new CanonicalEncoder(bytes);
+        for (Block block : more) {
+            encoder.append(Block.CODEC.toStruct(block));
+        }
+        return earlier.spliced(beginning(earlierBlocks).length, beginning(blocks.size()), encoder.buffer());
+    }
+
+    /** What stands before so many blocks in the encoding. */
+    private static byte[] beginning(int blocks) {
+        CanonicalEncoder encoder = new CanonicalEncoder(FRAME_BYTES_MAX);
         int listAt =
                 encoder.append(Struct.of(CODEC.type().shape(), ValueList.EMPTY)).length()
                         - ValueList.EMPTY.encodedBytes();
-        int earlierAt = encoder.seek(listAt).beginList(earlierBlocks).length();
-        int blocksAt = encoder.seek(listAt).beginList(blocks.size()).length();
-        blocks.subList(earlierBlocks, blocks.size()).forEach(block -> encoder.append(Block.CODEC.toStruct(block)));
-        int earlierBytes = earlier.length() - earlierAt;
-        byte[] bytes = new byte[encoder.length() + earlierBytes];
-        System.arraycopy(encoder.buffer(), 0, bytes, 0, blocksAt);
-        earlier.copyTo(earlierAt, bytes, blocksAt);
-        System.arraycopy(encoder.buffer(), blocksAt, bytes, blocksAt + earlierBytes, encoder.length() - blocksAt);
-        return ByteString.ofOwned(bytes);
+        return encoder.seek(listAt).beginList(blocks).toByteArray();
     }
 
     private static void requireCount(int blocks) {

@@ -7,22 +7,30 @@ import org.jspecify.annotations.Nullable;
 public final class ByteString extends Octets {
     public static final ByteString EMPTY = new ByteString(new byte[0]);
 
-    /** From here on it pays to remember {@link #lanes}: such strings are chains, which go into many messages. */
-    static final int LONG_BYTES = 1024;
+    /** From here on a string is kept as {@link Pieces}. */
+    private static final int LONG_BYTES = 1024;
 
     /** So many bytes of each end of a long string go into its hash code; a chain ends in a signature of all of it. */
     private static final int END_BYTES = 128;
 
-    final byte[] octets;
+    /** Empty if it is long. */
+    private final byte[] few;
+
+    /** Null unless it is long. */
+    final @Nullable Pieces pieces;
 
     /** 0 until it is asked for. */
     private int hash;
 
-    /** Volatile, because threads share the constants of a transaction. */
-    private volatile long @Nullable [] lanes;
-
     ByteString(byte[] owned) {
-        this.octets = owned;
+        boolean isLong = owned.length >= LONG_BYTES;
+        this.few = isLong ? EMPTY.few : owned;
+        this.pieces = isLong ? new Pieces(owned) : null;
+    }
+
+    private ByteString(Pieces pieces) {
+        this.few = EMPTY.few;
+        this.pieces = pieces;
     }
 
     /** @throws IllegalArgumentException if there are too many for {@link Limits} */
@@ -41,19 +49,28 @@ public final class ByteString extends Octets {
         return new ByteString(bytes);
     }
 
-    /** See {@link StructuralHash#lanes}. */
-    long[] lanes() {
-        long[] known = lanes;
-        if (known == null) {
-            known = StructuralHash.lanes(octets, 0, octets.length, new long[4]);
-            lanes = known;
-        }
-        return known;
+    /**
+     * This string without its first bytes, between two others. A long string shares what it has with the result, and so does the
+     * result with the next one if {@code before} is cut off again.
+     *
+     * @param cut how many bytes are left out, at most all
+     * @param before owned by the result from now on, like {@code after}
+     * @throws IllegalArgumentException if there would be too many for {@link Limits}
+     */
+    public ByteString spliced(int cut, byte[] before, byte[] after) {
+        Pieces joined = (pieces == null ? new Pieces(few) : pieces).spliced(cut, before, after);
+        Limits.requireSize(1L + Tag.lengthBytes(joined.length) + joined.length);
+        return joined.length < LONG_BYTES ? new ByteString(joined.whole()) : new ByteString(joined);
+    }
+
+    /** All bytes side by side, not to be written to. */
+    byte[] octets() {
+        return pieces == null ? few : pieces.whole();
     }
 
     @Override
     public int length() {
-        return octets.length;
+        return pieces == null ? few.length : pieces.length;
     }
 
     @Override
@@ -63,12 +80,16 @@ public final class ByteString extends Octets {
 
     /** Copies the bytes from a place on to a place in an array. */
     public void copyTo(int from, byte[] target, int at) {
-        System.arraycopy(octets, from, target, at, octets.length - from);
+        if (pieces == null) {
+            System.arraycopy(few, from, target, at, few.length - from);
+        } else {
+            pieces.copy(from, pieces.length, target, at);
+        }
     }
 
     @Override
     public boolean contentEquals(byte[] bytes) {
-        return Arrays.equals(octets, bytes);
+        return length() == bytes.length && Arrays.equals(octets(), bytes);
     }
 
     @Override
@@ -78,7 +99,7 @@ public final class ByteString extends Octets {
 
     @Override
     public int encodedBytes() {
-        return encodedBytes(octets.length);
+        return encodedBytes(length());
     }
 
     /** Length of the canonical encoding of so many bytes. */
@@ -88,28 +109,33 @@ public final class ByteString extends Octets {
 
     @Override
     public boolean equals(Object other) {
-        return this == other || (other instanceof ByteString that && Arrays.equals(octets, that.octets));
+        return this == other
+                || (other instanceof ByteString that
+                        && length() == that.length()
+                        && Arrays.equals(octets(), that.octets()));
     }
 
     @Override
     public int hashCode() {
         if (hash == 0) {
-            int length = octets.length;
+            int length = length();
             hash = Long.hashCode(
-                    length < LONG_BYTES
-                            ? mixed(length, 0, length)
-                            : mixed(mixed(length, 0, END_BYTES), length - END_BYTES, length));
+                    pieces == null
+                            ? mixed(length, few)
+                            : mixed(
+                                    mixed(length, pieces.range(0, END_BYTES)),
+                                    pieces.range(length - END_BYTES, length)));
         }
         return hash;
     }
 
-    private long mixed(long before, int from, int to) {
+    private static long mixed(long before, byte[] octets) {
         long words = before;
-        int at = from;
-        for (; at <= to - Long.BYTES; at += Long.BYTES) {
+        int at = 0;
+        for (; at <= octets.length - Long.BYTES; at += Long.BYTES) {
             words = words * Words.MULTIPLIER + Words.read(octets, at);
         }
-        for (; at < to; at++) {
+        for (; at < octets.length; at++) {
             words = words * Words.MULTIPLIER + octets[at];
         }
         return words;

@@ -37,7 +37,7 @@ public final class CanonicalDecoder {
 
     /** Like {@link #decode(byte[])}. */
     public Decoded decode(ByteString input) {
-        return decode(input.octets);
+        return decode(input.octets());
     }
 
     /** One pass over one input. A method that refuses returns null, or -1 for a length, and leaves the refusal. */

@@ -16,7 +16,8 @@ public final class CanonicalEncoder {
         this(INITIAL_BYTES);
     }
 
-    private CanonicalEncoder(int bytes) {
+    /** @param bytes for which there is room at first */
+    public CanonicalEncoder(int bytes) {
         this.buffer = new byte[bytes];
     }
 
@@ -202,7 +203,8 @@ public final class CanonicalEncoder {
     private void writeBytes(ByteString bytes) {
         put(Tag.BYTES);
         writeLength(bytes.length());
-        writeOctets(bytes.octets);
+        bytes.copyTo(buffer, length);
+        length += bytes.length();
     }
 
     private void writeOctets(byte[] octets) {

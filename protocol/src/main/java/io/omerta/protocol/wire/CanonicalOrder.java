@@ -36,7 +36,7 @@ final class CanonicalOrder {
 
     private static int octets(ByteString a, ByteString b) {
         int byLength = Integer.compare(a.length(), b.length());
-        return byLength != 0 ? byLength : Arrays.compareUnsigned(a.octets, b.octets);
+        return byLength != 0 ? byLength : Arrays.compareUnsigned(a.octets(), b.octets());
     }
 
     /** UTF-8 sorts by code point, UTF-16 does not: a surrogate pair is above every single character. */

@@ -13,7 +13,7 @@ public final class StructuralHash {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long C1 = 0x87c37b91114253d5L;
     private static final long C2 = 0x4cf5ad432745937fL;
-    private static final int LANES_BYTES = 4 * Long.BYTES;
+    static final int LANES_BYTES = 4 * Long.BYTES;
     private static final int CHARS_PER_WORD = 4;
 
     private final long[] lanes = new long[4];
@@ -56,7 +56,8 @@ public final class StructuralHash {
         if (to - from <= LANES_BYTES) {
             addRest(bytes, from, to);
         } else {
-            addLong(bytes, from, to, lanes(bytes, from, to, lanes));
+            pour(bytes, from, to, emptied(lanes));
+            addLong(bytes, from, to, lanes);
         }
         return this;
     }
@@ -83,7 +84,7 @@ public final class StructuralHash {
         } else if (value instanceof Value.Timestamp time) {
             add(Kind.TIMESTAMP.ordinal()).add(time.millis());
         } else if (value instanceof Struct struct) {
-            add(Kind.STRUCT.ordinal()).add(struct.shape().namesHash()).addAll(struct.values);
+            addStruct(struct.shape(), struct.values);
         } else if (value instanceof ValueList list) {
             add(Kind.LIST.ordinal()).addAll(list.elements);
         } else if (value instanceof ByteString bytes) {
@@ -105,12 +106,23 @@ public final class StructuralHash {
         return this;
     }
 
+    /** Adds what {@link #add(Value)} would for the struct of a shape and the first values, one for each of its fields. */
+    public StructuralHash addStruct(StructShape shape, Value[] values) {
+        int fields = shape.fields.length;
+        add(Kind.STRUCT.ordinal()).add(shape.namesHash()).add(fields);
+        for (int i = 0; i < fields; i++) {
+            add(values[i]);
+        }
+        return this;
+    }
+
     private void addBytes(ByteString bytes) {
-        int length = bytes.octets.length;
-        if (length < ByteString.LONG_BYTES) {
-            addByteString(bytes.octets, 0, length);
+        Pieces pieces = bytes.pieces;
+        if (pieces == null) {
+            addByteString(bytes.octets(), 0, bytes.length());
         } else {
-            add(Kind.BYTES.ordinal()).add(length).addLong(bytes.octets, 0, length, bytes.lanes());
+            byte[] rest = pieces.range(pieces.length & -LANES_BYTES, pieces.length);
+            add(Kind.BYTES.ordinal()).add(pieces.length).addLong(rest, 0, rest.length, pieces.lanes());
         }
     }
 
@@ -143,13 +155,13 @@ public final class StructuralHash {
      * Longer strings go through four lanes first, as in XXH64, because a lane can take a word only when it is done with the
      * one before. No two words of one block share a lane, so that blocks that differ leave the lanes different.
      *
-     * @param into takes the lanes in the end, and is the result
+     * @param into the lanes, which take all whole blocks
      */
-    static long[] lanes(byte[] octets, int from, int to, long[] into) {
-        long lane1 = C1;
-        long lane2 = C2;
-        long lane3 = ~C1;
-        long lane4 = ~C2;
+    static void pour(byte[] octets, int from, int to, long[] into) {
+        long lane1 = into[0];
+        long lane2 = into[1];
+        long lane3 = into[2];
+        long lane4 = into[3];
         for (int at = from; at <= to - LANES_BYTES; at += LANES_BYTES) {
             lane1 = lane(lane1, (long) LONG.get(octets, at));
             lane2 = lane(lane2, (long) LONG.get(octets, at + Long.BYTES));
@@ -160,7 +172,15 @@ public final class StructuralHash {
         into[1] = lane2;
         into[2] = lane3;
         into[3] = lane4;
-        return into;
+    }
+
+    /** Makes four words the lanes before any block. */
+    static long[] emptied(long[] lanes) {
+        lanes[0] = C1;
+        lanes[1] = C2;
+        lanes[2] = ~C1;
+        lanes[3] = ~C2;
+        return lanes;
     }
 
     private static long lane(long lane, long word) {

@@ -28,9 +28,26 @@ public final class TypedCodec {
     }
 
     /** The first place where a value is not of the type, or null if it is. */
+    @SuppressWarnings("ReferenceEquality") // an equal type is merely checked again
     public @Nullable Mismatch check(Value value) {
+        if (value instanceof Struct struct && struct.checkedAs == type) {
+            return null;
+        }
         Mismatch mismatch = TypeCheck.check(type, value);
         return mismatch == null ? null : mismatch.within(root);
+    }
+
+    /**
+     * The struct of values that are of the types of its fields by the way they were made, so that {@link #check} need not look at them.
+     *
+     * @param values owned by the result from now on
+     * @throws IllegalArgumentException if the struct would exceed {@link Limits}
+     */
+    public Struct ofTyped(Value[] values) {
+        TypeDescriptor.StructOf declared = (TypeDescriptor.StructOf) type;
+        Struct struct = new Struct(declared.shape(), values);
+        struct.checkedAs = declared;
+        return struct;
     }
 
     /** @throws IllegalArgumentException if the value is not of the type */
@@ -54,7 +71,7 @@ public final class TypedCodec {
 
     /** Like {@link #decode(byte[])}. */
     public Decoded decode(ByteString input) {
-        return decode(input.octets);
+        return decode(input.octets());
     }
 
     private static void collectShapes(TypeDescriptor type, List<StructShape> shapes) {
