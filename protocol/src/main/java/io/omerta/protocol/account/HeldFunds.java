@@ -78,10 +78,10 @@ public final class HeldFunds {
 
     /** Micro-credits that are locked for a session by a final lock. */
     public long committedMicros(PeerId consumer, Hash session) {
-        return byConsumer
-                .getOrDefault(consumer, new TreeMap<>())
-                .getOrDefault(session, Held.NOTHING)
-                .committedMicros();
+        TreeMap<Hash, Held> sessions = byConsumer.get(consumer);
+        return sessions == null
+                ? 0
+                : sessions.getOrDefault(session, Held.NOTHING).committedMicros();
     }
 
     private void put(PeerId consumer, Hash session, Held held) {

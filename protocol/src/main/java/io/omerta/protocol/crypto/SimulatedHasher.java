@@ -1,6 +1,7 @@
 package io.omerta.protocol.crypto;
 
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.StructuralHash;
 import io.omerta.protocol.wire.Value;
 
@@ -24,6 +25,12 @@ public final class SimulatedHasher implements Hasher {
     @Override
     public Hash hash(HashDomain domain, byte[] bytes, int from, int to) {
         hash.clear().add(domain.structuralHash()).addByteString(bytes, from, to);
+        return result();
+    }
+
+    @Override
+    public Hash hash(HashDomain domain, StructShape shape, Value[] values) {
+        hash.clear().add(domain.structuralHash()).addStruct(shape, values);
         return result();
     }
 

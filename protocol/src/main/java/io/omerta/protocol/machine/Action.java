@@ -3,8 +3,8 @@ package io.omerta.protocol.machine;
 import io.omerta.protocol.language.model.BlockModel;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.TypedCodec;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import org.jspecify.annotations.Nullable;
@@ -70,23 +70,43 @@ abstract class Action {
         private final CompositeNode.RecordLiteral literal;
         private final @Nullable SignedBody signed;
 
+        private final TypedCodec codec;
+
+        /** Places after the fields of the literal. */
+        private final int spare;
+
         /** @param signed null if the message is not */
-        Payload(MessageModel message, CompositeNode.RecordLiteral literal, @Nullable SignedBody signed) {
+        Payload(
+                MessageModel message,
+                CompositeNode.RecordLiteral literal,
+                @Nullable SignedBody signed,
+                TypedCodec codec) {
             this.message = message;
             this.literal = literal;
             this.signed = signed;
+            this.codec = codec;
+            this.spare = signed == null ? 0 : 1;
         }
 
-        Struct body(Frame frame, Struct content) {
-            if (signed == null) {
-                return content;
-            }
-            Surroundings surroundings = frame.surroundings;
+        Value[] fields(Frame frame) {
+            return literal.values(frame, spare);
+        }
+
+        Code writeFields(Code code) {
+            return literal.writeValues(code, spare);
+        }
+
+        /** The checker has made sure that the fields are of their types. */
+        Struct body(Frame frame, Value[] fields) {
             try {
-                Signature signature = surroundings.sign(surroundings.hash(SignedBody.DOMAIN, content));
-                return signed.sign(content, signature, literal);
+                if (signed != null) {
+                    signed.sign(fields, frame.surroundings);
+                }
+                return codec.ofTyped(fields);
             } catch (UnanswerableException refusal) {
                 throw AnswerType.unanswerable(literal, refusal);
+            } catch (IllegalArgumentException refusal) {
+                throw literal.tooLarge(refusal);
             }
         }
     }
@@ -102,15 +122,15 @@ abstract class Action {
 
         @Override
         void run(Frame frame) {
-            send(frame, target.present(frame), payload.literal.value(frame));
+            send(frame, target.present(frame), payload.fields(frame));
         }
 
         @Override
         void write(Code code) {
-            code.constant(this).frame().present(target).value(payload.literal).call(Send.class, "send");
+            payload.writeFields(code.constant(this).frame().present(target)).call(Send.class, "send");
         }
 
-        void send(Frame frame, Value to, Struct content) {
+        void send(Frame frame, Value to, Value[] content) {
             frame.add(new MachineEffect.Send((PeerId) to, payload.message, payload.body(frame, content)));
         }
     }
@@ -126,15 +146,15 @@ abstract class Action {
 
         @Override
         void run(Frame frame) {
-            send(frame, (ValueList) recipients.present(frame), payload.literal.value(frame));
+            send(frame, (ValueList) recipients.present(frame), payload.fields(frame));
         }
 
         @Override
         void write(Code code) {
-            code.constant(this).frame().list(recipients).value(payload.literal).call(Broadcast.class, "send");
+            payload.writeFields(code.constant(this).frame().list(recipients)).call(Broadcast.class, "send");
         }
 
-        void send(Frame frame, ValueList to, Struct content) {
+        void send(Frame frame, ValueList to, Value[] content) {
             ValueList peers = ListBuiltins.firsts(to);
             Struct body = payload.body(frame, content);
             Value self = frame.surroundings.self();

@@ -79,7 +79,12 @@ final class Code {
 
     /** Pushes an array of values, each of which is pushed by its place. */
     Code array(int length, IntConsumer element) {
-        push(length).newArray();
+        return array(length, 0, element);
+    }
+
+    /** The same with so many empty places after them. */
+    Code array(int length, int spare, IntConsumer element) {
+        push(length + spare).newArray();
         for (int place = 0; place < length; place++) {
             op(Opcodes.DUP).push(place);
             element.accept(place);

@@ -61,24 +61,32 @@ abstract class CompositeNode extends Node {
 
         @Override
         Struct value(Frame frame) {
-            Value[] values = new Value[fields.length];
-            for (int i = 0; i < values.length; i++) {
+            return struct(this, shape, values(frame, 0));
+        }
+
+        /** The values of the fields, and so many empty places. */
+        Value[] values(Frame frame, int spare) {
+            Value[] values = new Value[fields.length + spare];
+            for (int i = 0; i < fields.length; i++) {
                 Value value = fields[i].value(frame);
                 values[i] = optional[i] ? value : field(value, i);
             }
-            return struct(this, shape, values);
+            return values;
         }
 
         @Override
         void writeValue(Code code) {
-            code.constant(this).constant(shape).array(fields.length, i -> {
+            writeValues(code.constant(this).constant(shape), 0).call(CompositeNode.class, "struct");
+        }
+
+        Code writeValues(Code code, int spare) {
+            return code.array(fields.length, spare, i -> {
                 if (optional[i]) {
                     code.value(fields[i]);
                 } else {
                     code.constant(this).value(fields[i]).push(i).call(RecordLiteral.class, "field");
                 }
             });
-            code.call(CompositeNode.class, "struct");
         }
 
         Value field(Value value, int place) {

@@ -71,7 +71,9 @@ final class Frame {
     void begin(List<Value> byActor, int localsNeeded) {
         instances = byActor;
         beginWork();
-        locals = new Value[localsNeeded];
+        if (locals.length < localsNeeded) {
+            locals = new Value[localsNeeded];
+        }
     }
 
     void add(MachineEffect effect) {
@@ -90,14 +92,13 @@ final class Frame {
         effectCount = count;
     }
 
-    /** Unmodifiable; the usual numbers are spelt out, because a list of an array copies it once more. */
+    /** Unmodifiable. */
     List<MachineEffect> effects() {
         return switch (effectCount) {
             case 0 -> List.of();
             case 1 -> List.of(effects[0]);
             case 2 -> List.of(effects[0], effects[1]);
-            case 3 -> List.of(effects[0], effects[1], effects[2]);
-            default -> List.of(Arrays.copyOf(effects, effectCount));
+            default -> new Outcome.Effects(Arrays.copyOf(effects, effectCount));
         };
     }
 

@@ -115,10 +115,11 @@ final class ListBuiltins {
     }
 
     static ValueList concat(Node at, ValueList first, ValueList second) {
-        List<Value> elements = new ArrayList<>(first.size() + second.size());
-        elements.addAll(first.elements());
-        elements.addAll(second.elements());
-        return CompositeNode.list(at, elements.toArray(Value[]::new));
+        Value[] elements = new Value[first.size() + second.size()];
+        for (int i = 0; i < elements.length; i++) {
+            elements[i] = i < first.size() ? first.get(i) : second.get(i - first.size());
+        }
+        return CompositeNode.list(at, elements);
     }
 
     static Value remove(BuiltinNode call, Frame frame) {
@@ -139,6 +140,9 @@ final class ListBuiltins {
 
     /** First occurrences, in order. Equality is found by order, because peers could choose hash codes that collide. */
     static ValueList firsts(ValueList list) {
+        if (list.size() <= FEW && isDistinct(list)) {
+            return list;
+        }
         Set<Value> seen = list.size() <= FEW ? null : new TreeSet<>();
         Value[] kept = new Value[list.size()];
         int count = 0;
@@ -149,6 +153,15 @@ final class ListBuiltins {
             }
         }
         return part(list, kept, count);
+    }
+
+    private static boolean isDistinct(ValueList list) {
+        for (int i = 1; i < list.size(); i++) {
+            if (list.indexOf(list.get(i)) < i) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static Value take(BuiltinNode call, Frame frame) {

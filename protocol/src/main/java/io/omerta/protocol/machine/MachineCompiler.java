@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ final class MachineCompiler {
     private final ActorModel actor;
     private final TermCompiler terms;
     private final Map<String, Value> parameters;
+    private final Map<String, TypedCodec> payloads;
     private final List<Transition> transitions = new ArrayList<>();
     private final List<Timer> timers = new ArrayList<>();
     private final List<State.Composition> compositions = new ArrayList<>();
@@ -42,13 +44,22 @@ final class MachineCompiler {
     /** At least one: collects put the message that they look at into local 0. */
     private int locals = 1;
 
-    /** @param place of the actor in the protocol */
-    MachineCompiler(ProtocolModel protocol, int place, TermCompiler terms, Map<String, Value> parameters) {
+    /**
+     * @param place of the actor in the protocol
+     * @param payloads by the names of their messages
+     */
+    MachineCompiler(
+            ProtocolModel protocol,
+            int place,
+            TermCompiler terms,
+            Map<String, Value> parameters,
+            Map<String, TypedCodec> payloads) {
         this.protocol = protocol;
         this.place = place;
         this.actor = protocol.actors().get(place);
         this.terms = terms;
         this.parameters = parameters;
+        this.payloads = payloads;
     }
 
     MachineSpec compile() {
@@ -176,7 +187,11 @@ final class MachineCompiler {
     private Action.Payload payload(MessageModel message, Term.RecordOf content) {
         SignedBody signed = message.signed() ? new SignedBody(message.body().shape()) : null;
         StructShape shape = signed == null ? message.body().shape() : signed.unsigned();
-        return new Action.Payload(message, terms.compileRecord(content, shape), signed);
+        return new Action.Payload(
+                message,
+                terms.compileRecord(content, shape),
+                signed,
+                Objects.requireNonNull(payloads.get(message.name())));
     }
 
     private void compileCompositions() {

@@ -3,9 +3,14 @@ package io.omerta.protocol.machine;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.wire.Value;
+import java.util.stream.LongStream;
 
 /** An expression whose result is computed as a number and made a value of its type only where a value is needed. */
 abstract class NumberNode extends Node {
+    /** Counts, quorums and the like. */
+    private static final Value[] SMALL =
+            LongStream.range(0, 64).mapToObj(Value.Int::new).toArray(Value[]::new);
+
     private final Type type;
 
     /** @param type of the result, numeric or a time */
@@ -38,7 +43,7 @@ abstract class NumberNode extends Node {
     }
 
     static Value integer(long number) {
-        return new Value.Int(number);
+        return number >= 0 && number < SMALL.length ? SMALL[(int) number] : new Value.Int(number);
     }
 
     static Value fraction(long micros) {

@@ -1,6 +1,8 @@
 package io.omerta.protocol.machine;
 
+import java.util.AbstractList;
 import java.util.List;
+import java.util.RandomAccess;
 
 /**
  * What a step leads to.
@@ -10,6 +12,25 @@ import java.util.List;
  */
 public record Outcome(Configuration next, List<MachineEffect> effects) {
     public Outcome {
-        effects = List.copyOf(effects);
+        effects = effects instanceof Effects ? effects : List.copyOf(effects);
+    }
+
+    /** Of an array that nobody else has, which {@link List#of} would copy once more. */
+    static final class Effects extends AbstractList<MachineEffect> implements RandomAccess {
+        private final MachineEffect[] all;
+
+        Effects(MachineEffect[] owned) {
+            this.all = owned;
+        }
+
+        @Override
+        public MachineEffect get(int place) {
+            return all[place];
+        }
+
+        @Override
+        public int size() {
+            return all.length;
+        }
     }
 }

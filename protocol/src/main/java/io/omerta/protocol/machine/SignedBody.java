@@ -7,6 +7,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
+import io.omerta.protocol.wire.Value;
 import java.util.List;
 
 /**
@@ -17,7 +18,6 @@ public final class SignedBody {
     /** What payloads are hashed for when they are signed. */
     public static final HashDomain DOMAIN = HashDomain.of("omerta.message");
 
-    private final StructShape signed;
     private final StructShape unsigned;
 
     /** Of the signature. */
@@ -26,7 +26,6 @@ public final class SignedBody {
     /** @param signed the shape of the payload, whose last field is the signature */
     public SignedBody(StructShape signed) {
         List<String> fields = signed.fields();
-        this.signed = signed;
         this.place = fields.size() - 1;
         this.unsigned = StructShape.of(signed.name(), fields.subList(0, place));
     }
@@ -36,13 +35,9 @@ public final class SignedBody {
         return unsigned;
     }
 
-    /** The payload with its signature. */
-    Struct sign(Struct content, Signature signature, Node at) {
-        try {
-            return content.followedBy(signature, signed);
-        } catch (IllegalArgumentException refusal) {
-            throw at.tooLarge(refusal);
-        }
+    /** Puts the signature of the other fields of a payload into the last place. */
+    void sign(Value[] fields, Surroundings signer) {
+        fields[place] = signer.sign(signer.hash(DOMAIN, unsigned, fields));
     }
 
     /** Whether a payload of the message's type has the signature of a peer. */

@@ -3,6 +3,8 @@ package io.omerta.protocol.machine;
 import io.omerta.protocol.language.model.CompositionModel;
 import io.omerta.protocol.wire.Value;
 import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A compiled state: for each input the transitions that leave it. */
 final class State {
@@ -11,6 +13,30 @@ final class State {
         WAITS,
         IGNORED,
         NOT_AWAITED
+    }
+
+    /**
+     * What a state does with a message.
+     *
+     * @param candidates its transitions without the collects, null if there are none
+     * @param unmatched null if it has a transition or a collect for it
+     */
+    record Reception(@Nullable Choice candidates, Transition[] collects, @Nullable Unmatched unmatched) {
+        private static final Transition[] NONE = {};
+
+        /** Shared, since a state awaits few messages. */
+        private static final List<Reception> UNMATCHED = Arrays.stream(Unmatched.values())
+                .map(unmatched -> new Reception(null, NONE, unmatched))
+                .toList();
+
+        private static Reception of(Transition[] transitions, Transition[] collects, Unmatched otherwise) {
+            return transitions.length + collects.length == 0
+                    ? UNMATCHED.get(otherwise.ordinal())
+                    : new Reception(
+                            transitions.length == 0 ? null : new Choice(transitions),
+                            collects.length == 0 ? NONE : collects,
+                            null);
+        }
     }
 
     /** A call of another transaction's trigger. */
@@ -24,11 +50,8 @@ final class State {
     /** Whether all of {@link #autos} are collects, so that without a quorum none can be taken. */
     final boolean onlyCollects;
 
-    /** Without collects, by number of the message. */
-    final Choice[] onMessage;
-
     /** By number of the message. */
-    final Transition[][] collects;
+    final Reception[] receptions;
 
     /** By number of the trigger. */
     final Choice[] onTrigger;
@@ -38,9 +61,6 @@ final class State {
 
     /** A bit for each of its timers. */
     final long timers;
-
-    /** By number of the message. */
-    final Unmatched[] unmatched;
 
     final Composition[] compositions;
 
@@ -56,14 +76,13 @@ final class State {
         this.name = name;
         this.autos = new Choice(autos);
         this.onlyCollects = Arrays.stream(autos).allMatch(auto -> auto.collect != null);
-        this.onMessage = choices(onMessage);
-        this.collects = collects;
+        this.receptions = new Reception[onMessage.length];
+        Arrays.setAll(receptions, message -> Reception.of(onMessage[message], collects[message], unmatched[message]));
         this.onTrigger = choices(onTrigger);
         this.timeouts = new Choice(timeouts);
         this.timers = Arrays.stream(timeouts)
                 .mapToLong(timeout -> 1L << timeout.timer)
                 .reduce(0, (a, b) -> a | b);
-        this.unmatched = unmatched;
         this.compositions = compositions;
     }
 
@@ -72,10 +91,5 @@ final class State {
         return Arrays.stream(byInput)
                 .map(transitions -> transitions.length == 0 ? none : new Choice(transitions))
                 .toArray(Choice[]::new);
-    }
-
-    /** Whether it has a transition or a collect for a message. */
-    boolean awaits(int message) {
-        return !onMessage[message].isEmpty || collects[message].length > 0;
     }
 }

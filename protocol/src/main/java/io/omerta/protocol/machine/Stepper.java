@@ -45,6 +45,9 @@ public final class Stepper {
     private long composed;
     private Configuration.Waiting[] waiting;
 
+    /** Of the message that is handled next. */
+    private State.Reception reception;
+
     public Stepper(Execution execution) {
         this(execution, null);
     }
@@ -166,28 +169,29 @@ public final class Stepper {
     private void receive(MachineInput.Received received) {
         MessageModel message = received.message();
         int number = machine.messageNumber(message);
-        State here = machine.states[state];
         if (number < 0) {
             drop(Drop.NOT_AWAITED, message.name());
-        } else if (here.awaits(number)) {
+            return;
+        }
+        reception = machine.states[state].receptions[number];
+        State.Unmatched unmatched = reception.unmatched();
+        if (unmatched == null) {
             attempt(MacroStep.MESSAGE, received);
+        } else if (unmatched == State.Unmatched.WAITS) {
+            attempt(MacroStep.DEFERRAL, received);
         } else {
-            switch (here.unmatched[number]) {
-                case WAITS -> attempt(MacroStep.DEFERRAL, received);
-                case IGNORED -> drop(Drop.IGNORED, message.name());
-                case NOT_AWAITED -> drop(Drop.NOT_AWAITED, message.name());
-            }
+            drop(unmatched == State.Unmatched.IGNORED ? Drop.IGNORED : Drop.NOT_AWAITED, message.name());
         }
     }
 
     private boolean handle(MachineInput.Received received) {
-        return handle(machine.messageNumber(received.message()), received.sender(), received.body());
+        return handle(received.message(), received.sender(), received.body());
     }
 
     /** Tries the transitions of the state on a message, collects first (4.5). */
-    private boolean handle(int message, PeerId sender, Struct body) {
+    private boolean handle(MessageModel message, PeerId sender, Struct body) {
         State here = machine.states[state];
-        for (Transition transition : here.collects[message]) {
+        for (Transition transition : reception.collects()) {
             Collect collect = transition.collect;
             Drop reason = collect == null ? Drop.NOT_A_MEMBER : collect.gather(frame, sender, body);
             if (reason == null) {
@@ -197,16 +201,16 @@ public final class Stepper {
                 return true;
             }
             if (reason != Drop.NOT_A_MEMBER) {
-                return drop(reason, body.shape().name());
+                return drop(reason, message.name());
             }
         }
-        Choice candidates = here.onMessage[message];
-        if (candidates.isEmpty) {
-            return drop(Drop.NOT_A_MEMBER, body.shape().name());
+        Choice candidates = reception.candidates();
+        if (candidates == null) {
+            return drop(Drop.NOT_A_MEMBER, message.name());
         }
         frame.locals[0] = body;
         frame.sender = sender;
-        return follow(candidates.take(frame), body.shape().name());
+        return follow(candidates.take(frame), message.name());
     }
 
     private boolean isAnyReached(State here) {
@@ -343,7 +347,8 @@ public final class Stepper {
     private int oldestAwaited() {
         State here = machine.states[state];
         for (int i = 0; i < waiting.length; i++) {
-            if (here.awaits(machine.messageNumber(waiting[i].message()))) {
+            reception = here.receptions[machine.messageNumber(waiting[i].message())];
+            if (reception.unmatched() == null) {
                 return i;
             }
         }
@@ -363,7 +368,7 @@ public final class Stepper {
     private boolean handle(Configuration.Waiting message) {
         return frame.nowMillis() - message.sinceMillis() > WAITING_MILLIS_MAX
                 ? drop(Drop.DEFERRED_TOO_LONG, message.message().name())
-                : handle(machine.messageNumber(message.message()), message.sender(), message.body());
+                : handle(message.message(), message.sender(), message.body());
     }
 
     /** Reports that an input came to nothing; false, as nothing changed. */

@@ -7,6 +7,8 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Value;
 import java.util.List;
 
@@ -32,6 +34,11 @@ public interface Surroundings {
 
     /** The hash of a value, see {@link io.omerta.protocol.crypto.Hasher}. */
     Hash hash(HashDomain domain, Value value);
+
+    /** The hash of the struct of a shape and the first values, which need not be made for that. */
+    default Hash hash(HashDomain domain, StructShape shape, Value[] values) {
+        return hash(domain, Struct.ofFirst(shape, values));
+    }
 
     /** Signs as {@link #self()}. */
     Signature sign(Hash hash);

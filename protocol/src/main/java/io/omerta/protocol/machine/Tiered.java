@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class Tiered {
     /** Making a class, and the JVM's compiling it, cost about what so many uses gain. */
-    private static final int USES_BEFORE_GENERATION = 2000;
+    private static final int USES_BEFORE_GENERATION = 500;
 
     /** What a generated class extends. It has no state. */
     abstract static class Routine {

@@ -34,6 +34,7 @@ public final class TransactionSpec {
     private TransactionSpec(
             ProtocolModel model,
             Map<String, Value> parameters,
+            Map<String, TypedCodec> codecs,
             Map<String, MachineSpec> machines,
             List<PropertySpec> properties) {
         this.model = model;
@@ -42,15 +43,21 @@ public final class TransactionSpec {
         this.properties = List.copyOf(properties);
         this.messages = new LinkedHashMap<>();
         this.signedBodies = new LinkedHashMap<>();
-        this.codecs = new LinkedHashMap<>();
-        for (RecordModel struct : model.structs()) {
-            codecs.put(struct.name(), new TypedCodec(struct.name(), struct.descriptor()));
-        }
+        this.codecs = codecs;
         for (MessageModel message : model.messages()) {
             messages.put(message.name(), message);
             if (message.signed()) {
                 signedBodies.put(message.name(), new SignedBody(message.body().shape()));
             }
+        }
+    }
+
+    private static Map<String, TypedCodec> codecs(ProtocolModel model) {
+        Map<String, TypedCodec> codecs = new LinkedHashMap<>();
+        for (RecordModel struct : model.structs()) {
+            codecs.put(struct.name(), new TypedCodec(struct.name(), struct.descriptor()));
+        }
+        for (MessageModel message : model.messages()) {
             codecs.put(
                     message.name(),
                     new TypedCodec(message.name(), message.body().descriptor()));
@@ -58,6 +65,7 @@ public final class TransactionSpec {
         for (BlockModel block : model.blocks()) {
             codecs.put(block.name(), new TypedCodec(block.name(), block.body().descriptor()));
         }
+        return codecs;
     }
 
     /** Compiles a transaction with the values that its parameters are declared with. */
@@ -79,15 +87,17 @@ public final class TransactionSpec {
             places.put(actor.name(), places.size());
         }
         TermCompiler terms = new TermCompiler(parameters, places);
+        Map<String, TypedCodec> codecs = codecs(model);
         Map<String, MachineSpec> machines = new LinkedHashMap<>();
         for (ActorModel actor : model.actors()) {
-            machines.put(actor.name(), new MachineCompiler(model, machines.size(), terms, parameters).compile());
+            machines.put(
+                    actor.name(), new MachineCompiler(model, machines.size(), terms, parameters, codecs).compile());
         }
         List<PropertySpec> properties = new ArrayList<>();
         for (PropertyModel property : model.properties()) {
             properties.add(PropertySpec.compile(property, terms, parameters, machines));
         }
-        return new TransactionSpec(model, parameters, machines, properties);
+        return new TransactionSpec(model, parameters, codecs, machines, properties);
     }
 
     /**
@@ -103,7 +113,7 @@ public final class TransactionSpec {
         for (String name : names) {
             chosen.add(known(all, name, "property", model));
         }
-        return new TransactionSpec(model, parameters, machines, chosen);
+        return new TransactionSpec(model, parameters, codecs, machines, chosen);
     }
 
     private static Map<String, Value> parameters(ProtocolModel model, Map<String, Value> overrides) {

@@ -17,6 +17,7 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
+import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -101,6 +102,11 @@ final class NodeSurroundings implements Surroundings {
     @Override
     public Hash hash(HashDomain domain, Value value) {
         return node.identity().hasher().hash(domain, value);
+    }
+
+    @Override
+    public Hash hash(HashDomain domain, StructShape shape, Value[] values) {
+        return node.identity().hasher().hash(domain, shape, values);
     }
 
     @Override

@@ -17,6 +17,8 @@ public final class ComputeNatives {
     /** The domain of {@code SIGN} and {@code VERIFY} in protocol files. */
     private static final HashDomain STATEMENT = HashDomain.of("omerta.statement");
 
+    private static final Text ANSWER = new Text("vm");
+
     private ComputeNatives() {}
 
     /** A library with these functions added. */
@@ -46,6 +48,6 @@ public final class ComputeNatives {
 
     /** What a machine signs to show that it runs. */
     public static Hash statement(Hash session, ByteString nonce, Hasher hasher) {
-        return hasher.hash(STATEMENT, ValueList.of(new Text("vm"), session, nonce));
+        return hasher.hash(STATEMENT, ValueList.ofOwned(ANSWER, session, nonce));
     }
 }

@@ -60,6 +60,11 @@ public final class Struct implements Value {
         return new Struct(shape, values);
     }
 
+    /** Like {@link #of(StructShape, List)}, of the first values: there may be more than fields. */
+    public static Struct ofFirst(StructShape shape, Value[] values) {
+        return new Struct(shape, Arrays.copyOf(values, shape.fields.length));
+    }
+
     /** How many fields it has. */
     public int size() {
         return values.length;
@@ -91,27 +96,7 @@ public final class Struct implements Value {
      * @param shorter has as many fields, at most those of this struct
      */
     public Struct beginning(StructShape shorter) {
-        return new Struct(shorter, Arrays.copyOf(values, shorter.fields.length));
-    }
-
-    /**
-     * The same values and one more as a struct of another shape.
-     *
-     * @throws IllegalArgumentException if the shape has not one more field, or the struct would exceed {@link Limits}
-     */
-    public Struct followedBy(Value last, StructShape longer) {
-        if (longer.fields.length != values.length + 1) {
-            throw new IllegalArgumentException(longer + " has not one field more than " + shape);
-        }
-        Value[] more = new Value[values.length + 1];
-        System.arraycopy(values, 0, more, 0, values.length);
-        more[values.length] = last;
-        return new Struct(
-                longer,
-                more,
-                Limits.requireSize(
-                        (long) encodedBytes - shape.encodedBytes() + longer.encodedBytes() + last.encodedBytes()),
-                Limits.requireDepth(Math.max(depth, 1 + last.depth())));
+        return ofFirst(shorter, values);
     }
 
     /** The values in the order of the fields, unmodifiable. */

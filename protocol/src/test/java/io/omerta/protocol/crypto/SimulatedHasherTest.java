@@ -79,4 +79,15 @@ class SimulatedHasherTest {
             assertEquals(count / 2.0, times, 6 * StrictMath.sqrt(count / 4.0));
         }
     }
+
+    @Test
+    void theFirstValuesOfAnArrayAreHashedLikeTheirStruct() {
+        StructShape shape = StructShape.of("Pair", "name", "number");
+        Value[] values = {new Text("a"), new Value.Int(1), new Text("no field")};
+        Struct pair = Struct.of(shape, values[0], values[1]);
+
+        for (Hasher each : List.of(hasher, new Sha256Hasher())) {
+            assertEquals(each.hash(DOMAIN, pair), each.hash(DOMAIN, shape, values));
+        }
+    }
 }
