@@ -15,5 +15,6 @@ workload:
   sessions: 10000
   interval: 200 ms
   roles: {shuffled_up_to: 1000}
+  trace: values
 expect:
   - {id: most-are-settled, metric: sessions.settled, at_least: 9500}

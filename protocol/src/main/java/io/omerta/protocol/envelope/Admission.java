@@ -14,6 +14,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.TypedCodec;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -164,13 +165,11 @@ public final class Admission {
         Incoming message = byNumber[number];
         PeerId sender = sealed.sender();
         Refusal refusal = sealed.session.equals(session)
-                ? recipient(message, sealed.form.recipientRole, sealed.send.to(), self)
+                ? recipient(message, sealed.form.recipientRole, sealed.recipient, self)
                 : Refusal.WRONG_SESSION;
-        if (refusal == null) {
-            refusal = window.refusal(sender, message.number, sealed.sequence);
-        }
         if (refusal == null && message.codec.check(sealed.body()) != null) {
-            refusal = Refusal.MISTYPED_BODY;
+            refusal =
+                    Objects.requireNonNullElse(window.refusal(sender, number, sealed.sequence), Refusal.MISTYPED_BODY);
         }
         return refusal == null
                 ? admitted(message, sender, sealed.sequence, session, sealed.body(), window)
@@ -184,10 +183,13 @@ public final class Admission {
     private static Verdict admitted(
             Incoming message, PeerId sender, long sequence, Hash session, Struct body, ReplayWindow window) {
         if (message.session >= 0 && !session.equals(body.get(message.session))) {
-            return new Verdict.Refused(Refusal.BODY_OF_ANOTHER_SESSION);
+            return new Verdict.Refused(Objects.requireNonNullElse(
+                    window.refusal(sender, message.number, sequence), Refusal.BODY_OF_ANOTHER_SESSION));
         }
-        window.add(sender, message.number, sequence);
-        return new Verdict.Admitted(new MachineInput.Received(sender, message.model, body));
+        Refusal seen = window.add(sender, message.number, sequence);
+        return seen == null
+                ? new Verdict.Admitted(new MachineInput.Received(sender, message.model, body))
+                : new Verdict.Refused(seen);
     }
 
     /** What is wrong with where the message comes from and goes to, or null. */

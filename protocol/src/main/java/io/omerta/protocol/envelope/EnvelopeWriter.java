@@ -51,7 +51,7 @@ public final class EnvelopeWriter {
                 .append(message.session)
                 .appendEncoded(form.names)
                 .append(message.sender())
-                .append(message.send.to())
+                .append(message.recipient)
                 .appendInt(message.sequence)
                 .append(hash);
         if (message.signature == null) {

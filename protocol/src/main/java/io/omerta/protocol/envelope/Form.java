@@ -4,6 +4,7 @@ import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.StructuralHash;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 
@@ -17,6 +18,12 @@ public final class Form {
     final byte[] beginning;
 
     final byte[] names;
+
+    /** Stands for both in a hash. */
+    final long mark;
+
+    /** Whether the last field of a payload is its sender's signature. */
+    final boolean isSigned;
 
     private final int headerBytes;
 
@@ -35,6 +42,8 @@ public final class Form {
                 .append(new Text(message.sender()))
                 .append(new Text(recipientRole))
                 .toByteArray();
+        this.mark = new StructuralHash().add(beginning).add(names).high();
+        this.isSigned = message.signed();
         this.headerBytes = beginning.length + names.length + 2 * (1 + Hash.BYTES) + 2 * (1 + PeerId.BYTES);
     }
 

@@ -13,71 +13,131 @@ public final class ReplayWindow {
     /** Pairs of sender and type that one window remembers. */
     public static final int ENTRIES_MAX = 1024;
 
-    /** The words of an entry: its key, the highest number, and bit i for whether {@code highest - i} was seen. */
-    private static final int WORDS = 3;
+    private static final int MESSAGE_BITS = 21;
 
-    private static final int HIGHEST = 1;
-    private static final int SEEN = 2;
+    /** While its sequence numbers are below this, an entry has a bit for each; that bit itself says that they are not. */
+    private static final int LOW = Integer.SIZE - 1;
+
     private static final long[] NO_WORDS = {};
     private static final PeerId[] NOBODY = {};
 
-    /** Side by side and searched from the newest on: a machine mostly hears what it heard last. */
-    private long[] words = NO_WORDS;
-
+    /** Each once. */
     private PeerId[] senders = NOBODY;
+
+    private int senderCount;
+
+    /**
+     * In the upper half the place of the sender and the type; in the lower the bits of {@link #LOW} numbers, or the complement of a
+     * place in {@link #wide}. Searched from the newest on: a machine mostly hears what it heard last.
+     */
+    private long[] entries = NO_WORDS;
+
     private int count;
+
+    /** Pairs of the highest number, and bit i for whether {@code highest - i} was seen. */
+    private long[] wide = NO_WORDS;
+
+    private int wideWords;
 
     /** Why a message cannot be added, or null if it can. */
     @Nullable
     Refusal refusal(PeerId sender, int message, long sequence) {
-        int entry = find(sender, message);
+        return refusal(find(placeOf(sender), message), sequence);
+    }
+
+    /** Notes a message, unless there is a {@link #refusal}. */
+    @Nullable
+    Refusal add(PeerId sender, int message, long sequence) {
+        int from = placeOf(sender);
+        int entry = find(from, message);
+        Refusal refusal = refusal(entry, sequence);
+        if (refusal == null) {
+            note(entry < 0 ? begin(from, sender, message) : entry, sequence);
+        }
+        return refusal;
+    }
+
+    private @Nullable Refusal refusal(int entry, long sequence) {
         if (entry < 0) {
             return count == ENTRIES_MAX ? Refusal.TOO_MANY_SENDERS : null;
         }
-        long age = words[entry + HIGHEST] - sequence;
-        return age >= 0 && (age >= Long.SIZE || (words[entry + SEEN] >>> age & 1) != 0) ? Refusal.REPLAYED : null;
+        int low = (int) entries[entry];
+        if (low >= 0) {
+            return sequence < LOW && (low >>> sequence & 1) != 0 ? Refusal.REPLAYED : null;
+        }
+        long age = wide[~low] - sequence;
+        return age >= 0 && (age >= Long.SIZE || (wide[~low + 1] >>> age & 1) != 0) ? Refusal.REPLAYED : null;
     }
 
-    /** Notes a message against which there is no {@link #refusal}. */
-    void add(PeerId sender, int message, long sequence) {
-        int entry = find(sender, message);
-        if (entry < 0) {
-            begin(sender, message, sequence);
+    private void note(int entry, long sequence) {
+        int low = (int) entries[entry];
+        if (low >= 0 && sequence < LOW) {
+            entries[entry] |= 1L << sequence;
             return;
         }
-        long ahead = sequence - words[entry + HIGHEST];
+        int at = low < 0 ? ~low : widen(entry, low);
+        long ahead = sequence - wide[at];
         if (ahead <= 0) {
-            words[entry + SEEN] |= 1L << -ahead;
+            wide[at + 1] |= 1L << -ahead;
         } else {
-            words[entry + SEEN] = ahead >= Long.SIZE ? 1 : words[entry + SEEN] << ahead | 1;
-            words[entry + HIGHEST] = sequence;
+            wide[at + 1] = ahead >= Long.SIZE ? 1 : wide[at + 1] << ahead | 1;
+            wide[at] = sequence;
         }
     }
 
-    private void begin(PeerId sender, int message, long sequence) {
-        if (count == senders.length) {
-            senders = Arrays.copyOf(senders, Math.max(12, 2 * count));
-            words = Arrays.copyOf(words, WORDS * senders.length);
+    /** As if the highest number were {@link #LOW}, which the next one is at least. */
+    private int widen(int entry, int low) {
+        if (wideWords == wide.length) {
+            wide = Arrays.copyOf(wide, Math.max(4, 2 * wideWords));
         }
-        int entry = WORDS * count;
-        senders[count++] = sender;
-        words[entry] = key(sender, message);
-        words[entry + HIGHEST] = sequence;
-        words[entry + SEEN] = 1;
+        int at = wideWords;
+        wideWords += 2;
+        wide[at] = LOW;
+        wide[at + 1] = Integer.toUnsignedLong(Integer.reverse(low));
+        entries[entry] = entries[entry] - low | Integer.toUnsignedLong(~at);
+        return at;
     }
 
-    /** The place of the entry's first word, or -1. */
-    private int find(PeerId sender, int message) {
-        long key = key(sender, message);
-        for (int place = count - 1; place >= 0; place--) {
-            if (words[WORDS * place] == key && senders[place].equals(sender)) {
-                return WORDS * place;
+    private int begin(int from, PeerId sender, int message) {
+        if (from == senderCount) {
+            if (from == senders.length) {
+                senders = Arrays.copyOf(senders, Math.max(8, 2 * from));
+            }
+            senders[senderCount++] = sender;
+        }
+        if (count == entries.length) {
+            entries = Arrays.copyOf(entries, Math.max(16, 2 * count));
+        }
+        entries[count] = (long) key(from, message) << Integer.SIZE;
+        return count++;
+    }
+
+    /** That which a new one would get, if it is none of them. */
+    @SuppressWarnings("ReferenceEquality") // in a simulation it is the same object, and the others need not be read
+    private int placeOf(PeerId sender) {
+        for (int place = 0; place < senderCount; place++) {
+            if (senders[place] == sender) {
+                return place;
             }
         }
-        return -1;
+        int place = 0;
+        while (place < senderCount && !senders[place].equals(sender)) {
+            place++;
+        }
+        return place;
     }
 
-    private static long key(PeerId sender, int message) {
-        return sender.word(0) << Integer.SIZE | message;
+    /** The place of an entry, or -1. */
+    private int find(int from, int message) {
+        int key = key(from, message);
+        int place = count - 1;
+        while (place >= 0 && (int) (entries[place] >>> Integer.SIZE) != key) {
+            place--;
+        }
+        return place;
+    }
+
+    private static int key(int from, int message) {
+        return from << MESSAGE_BITS | message;
     }
 }

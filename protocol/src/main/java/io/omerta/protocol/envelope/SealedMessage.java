@@ -19,11 +19,12 @@ public final class SealedMessage implements Parcel, Mail {
     final Form form;
     final Hash session;
     final Signer signer;
-    final MachineEffect.Send send;
+    final PeerId recipient;
     final long sequence;
 
     private final EnvelopeWriter writer;
     private final PeerId sender;
+    private final Struct body;
     private final int length;
 
     /** Of the header, once somebody has looked. */
@@ -42,10 +43,10 @@ public final class SealedMessage implements Parcel, Mail {
         this.session = session;
         this.signer = signer;
         this.sender = signer.peerId();
-        this.send = send;
+        this.recipient = send.to();
+        this.body = send.body();
         this.sequence = sequence;
-        this.length =
-                EnvelopeWriter.length(form.headerBytes(sequence), send.body().encodedBytes());
+        this.length = EnvelopeWriter.length(form.headerBytes(sequence), body.encodedBytes());
     }
 
     @Override
@@ -79,7 +80,7 @@ public final class SealedMessage implements Parcel, Mail {
     }
 
     public Struct body() {
-        return send.body();
+        return body;
     }
 
     @Override
@@ -97,6 +98,18 @@ public final class SealedMessage implements Parcel, Mail {
     public void addTo(StructuralHash hash) {
         int from = writer.write(this);
         hash.add(writer.buffer(), from, from + length);
+    }
+
+    /** A signature stands for the payload that it covers. */
+    @Override
+    public void addValueTo(StructuralHash hash) {
+        hash.add(form.mark).add(session.word(0)).add(sender.word(0)).add(recipient.word(0));
+        if (form.isSigned && body.get(body.size() - 1) instanceof Signature signed) {
+            hash.add(signed.word(0));
+        } else {
+            hash.add(body);
+        }
+        hash.add(sequence);
     }
 
     @Override

@@ -24,6 +24,11 @@ public interface Parcel {
         hash.add(new Tagged(tag, this).bytes());
     }
 
+    /** Adds what tells it from other parcels, if possible without making its bytes; equal for parcels that were made alike. */
+    default void addValueTo(StructuralHash hash) {
+        addTo(hash);
+    }
+
     /** Bytes that are there already. */
     record Bytes(byte[] bytes) implements Parcel {
         @Override
@@ -50,6 +55,11 @@ public interface Parcel {
         @Override
         public void addTo(StructuralHash hash) {
             content.addTo(hash, tag);
+        }
+
+        @Override
+        public void addValueTo(StructuralHash hash) {
+            content.addValueTo(hash.add(tag));
         }
     }
 }

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.wire.PeerId;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -78,5 +81,25 @@ class ReplayWindowTest {
             assertTrue(covers(window, peer(i), 0, 5));
         }
         assertTrue(covers(with(window, 3, 0, 6), peer(3), 0, 6));
+    }
+
+    @Test
+    void manySendersAndTypesAreEachRememberedFromTheirFirstNumberOn() {
+        SplittableRandom random = new SplittableRandom(32);
+        for (int round = 0; round < 60; round++) {
+            Map<List<Integer>, TreeSet<Long>> all = new LinkedHashMap<>();
+            ReplayWindow window = new ReplayWindow();
+            int reach = 2 + random.nextInt(50);
+            for (int i = 0; i < 1500; i++) {
+                int peer = random.nextInt(10);
+                int message = random.nextInt(4);
+                TreeSet<Long> seen = all.computeIfAbsent(List.of(peer, message), any -> new TreeSet<>());
+                long highest = seen.isEmpty() ? 0 : seen.last();
+                long sequence = Math.max(0, highest + random.nextInt(-2 * reach, reach));
+                boolean isOld = !seen.add(sequence) || sequence <= highest - 64;
+
+                assertEquals(isOld ? Refusal.REPLAYED : null, window.add(peer(peer), message, sequence));
+            }
+        }
     }
 }

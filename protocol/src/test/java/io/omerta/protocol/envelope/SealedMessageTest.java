@@ -140,4 +140,34 @@ class SealedMessageTest {
             earlierBytes = message.bytes();
         }
     }
+
+    private static long valueHash(Parcel parcel) {
+        StructuralHash hash = new StructuralHash();
+        parcel.addValueTo(hash);
+        return hash.high();
+    }
+
+    @Test
+    void itsValuesTellItFromEveryOtherAndNothingIsSignedForThat() {
+        Value five = new Value.Int(5);
+        SealedMessage message = sealed(5);
+        MachineEffect.Send same = new MachineEffect.Send(callee, ping, message.body());
+        List<Parcel> all = List.of(
+                message,
+                sealed(6),
+                sealed(caller.peerId(), "Callee", SESSION, five, 0),
+                sealed(callee, "Caller", SESSION, five, 0),
+                sealed(callee, "Callee", Hash.ofWords(1, 2, 3, 4), five, 0),
+                sealed(callee, "Callee", SESSION, five, 1),
+                new SealedMessage(writer, new Form("08", ping, "Callee"), SESSION, caller, same, 0),
+                new SealedMessage(writer, message.form, SESSION, identities.signer(3), same, 0),
+                new Parcel.Tagged((byte) 1, message),
+                new Parcel.Tagged((byte) 2, message));
+
+        assertEquals(
+                all.size(),
+                all.stream().map(SealedMessageTest::valueHash).distinct().count());
+        assertEquals(valueHash(message), valueHash(sealed(5)));
+        assertNull(message.signature);
+    }
 }

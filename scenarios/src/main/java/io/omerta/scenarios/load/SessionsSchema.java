@@ -218,9 +218,15 @@ final class SessionsSchema {
             "engine",
             ChoiceSchema.of(Engine.class),
             "fast",
-            "How sessions are run; the trace is the same with each. fast: generated code, and messages as objects; one session in 128 is"
+            "How sessions are run; the trace is the same with each. fast: generated code, and messages as objects; one session in 128 (in a large run, 1,024) is"
                     + " compared with the reference. reference: the interpreter, and every message is read from its bytes. compared: both, for every step and message.");
 
+    private static final Key<SessionsSpec.Traced> TRACE = Key.withDefault(
+            "trace",
+            ChoiceSchema.of(SessionsSpec.Traced.class),
+            "bytes",
+            "What the trace hashes of a message: its bytes, which are made and signed for that, or the values that they would be"
+                    + " made from, which takes less time. The same happens either way, but the trace's hash is another.");
     private static final Key<List<Tampering>> WAYS = Key.required(
             "ways",
             new ListSchema<>("ways", ChoiceSchema.of(Tampering.class), 1, 100),
@@ -316,6 +322,7 @@ final class SessionsSchema {
                                     FAULTY,
                                     CHECK_ONE_IN,
                                     ENGINE,
+                                    TRACE,
                                     KNOWLEDGE,
                                     WIRE,
                                     OPENINGS_GIVE_WAY,
@@ -398,6 +405,7 @@ final class SessionsSchema {
                 faulty,
                 fields.get(CHECK_ONE_IN).intValue(),
                 fields.get(ENGINE),
+                fields.get(TRACE),
                 fields.get(KNOWLEDGE),
                 wire == null ? NetworkAttacker.Plan.NONE : wire,
                 fields.get(OPENINGS_GIVE_WAY),

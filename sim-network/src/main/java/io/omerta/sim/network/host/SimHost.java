@@ -213,7 +213,11 @@ public final class SimHost {
 
     private void transmit(int from, int to, Parcel payload, Object body) {
         int sizeBytes = payload.length() + options.headerBytes();
-        payload.addTo(content.clear());
+        if (options.tracesBytes()) {
+            payload.addTo(content.clear());
+        } else {
+            payload.addValueTo(content.clear());
+        }
         network.send(from, to, messageKind, sizeBytes, content.high(), body);
     }
 

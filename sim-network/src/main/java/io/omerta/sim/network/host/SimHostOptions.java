@@ -12,6 +12,7 @@ import io.omerta.protocol.host.HostLimits;
  * @param keepsJournals whether entries that are durable are kept, as a restart needs them; where nothing restarts, they
  *     would only fill the memory
  * @param repeatsMessages whether a message is sent again until it has arrived, for a minute, as live nodes do
+ * @param tracesBytes whether the trace hashes the bytes of each message, and not what they would be made from
  */
 public record SimHostOptions(
         HostLimits limits,
@@ -19,7 +20,8 @@ public record SimHostOptions(
         long durabilityNanos,
         long epochNanos,
         boolean keepsJournals,
-        boolean repeatsMessages) {
+        boolean repeatsMessages,
+        boolean tracesBytes) {
     /** Default limits, no header, a journal that is kept and durable at once, clocks that begin at 0. */
     public static final SimHostOptions DEFAULT = new SimHostOptions(HostLimits.DEFAULT, 0, 0);
 
@@ -32,6 +34,17 @@ public record SimHostOptions(
     public SimHostOptions(
             HostLimits limits, int headerBytes, long durabilityNanos, long epochNanos, boolean keepsJournals) {
         this(limits, headerBytes, durabilityNanos, epochNanos, keepsJournals, false);
+    }
+
+    /** The trace hashes bytes. */
+    public SimHostOptions(
+            HostLimits limits,
+            int headerBytes,
+            long durabilityNanos,
+            long epochNanos,
+            boolean keepsJournals,
+            boolean repeatsMessages) {
+        this(limits, headerBytes, durabilityNanos, epochNanos, keepsJournals, repeatsMessages, true);
     }
 
     public SimHostOptions {

@@ -160,7 +160,8 @@ public final class SessionWorkload implements Workload {
                         0,
                         EPOCH_NANOS,
                         nodesMayRestart,
-                        spec.delivery() == SessionsSpec.Delivery.REPEATED),
+                        spec.delivery() == SessionsSpec.Delivery.REPEATED,
+                        spec.trace() == SessionsSpec.Traced.BYTES),
                 HostListener.NONE,
                 spec.wire().isNone() ? Eavesdropper.NOBODY : attacker);
         int[] consumers =

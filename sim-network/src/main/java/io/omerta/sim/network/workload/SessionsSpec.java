@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param checkedOneIn of how many sessions one is checked against the properties of the protocol files; the cheap checks
  *     see every session
  * @param engine how the nodes run their sessions
+ * @param trace what the trace hashes of a message
  * @param knowledge where nodes learn of each other
  * @param wire what somebody does who has the network
  * @param openingsGiveWay whether full nodes forget a session that was only opened to take a new one; not to is a control
@@ -46,6 +47,7 @@ public record SessionsSpec(
         List<Faulty> faulty,
         int checkedOneIn,
         Engine engine,
+        Traced trace,
         Knowledge knowledge,
         NetworkAttacker.Plan wire,
         boolean openingsGiveWay,
@@ -73,6 +75,7 @@ public record SessionsSpec(
                 faulty,
                 checkedOneIn,
                 engine,
+                trace,
                 knowledge,
                 wire,
                 openingsGiveWay,
@@ -252,6 +255,14 @@ public record SessionsSpec(
      */
     public record Faulty(
             NodeSelector nodes, Behaviour behaviour, @Nullable SessionProtocol protocol, int inventedSessions) {}
+
+    /** What the trace hashes of a message. */
+    public enum Traced {
+        /** Its bytes, which have to be made and signed for that. */
+        BYTES,
+        /** The values that they would be made from. */
+        VALUES
+    }
 
     /** What becomes of a message that the network loses. */
     public enum Delivery {
