@@ -5,7 +5,7 @@ import io.omerta.protocol.wire.Hash;
 
 /** How nodes run their sessions. What they do and send is the same with each. */
 public enum Engine {
-    /** Generated code where it pays, and messages as objects where a host hands them over. One session in 128 is compared. */
+    /** Generated code where it pays, and messages as objects where a host hands them over. One session in 128 is compared at first. */
     FAST(Execution.ADAPTIVE, 128),
 
     /** The interpreter, and every message is read from its bytes and verified. */
@@ -13,6 +13,11 @@ public enum Engine {
 
     /** Generated code throughout; every step and every message is compared with what the reference makes of it. */
     COMPARED(Execution.GENERATED, 1);
+
+    /** A compared session costs as much as six others, and after so many machines most transitions have been compared. */
+    private static final int MANY_MACHINES = 10_000;
+
+    private static final int COMPARED_OF_MANY = 1024;
 
     private final Execution execution;
 
@@ -28,7 +33,9 @@ public enum Engine {
         return execution;
     }
 
-    boolean compares(Hash session) {
-        return comparedOneIn > 0 && (session.word(1) & (comparedOneIn - 1)) == 0;
+    /** @param machines how many have been opened before this one by all nodes that share their programs */
+    boolean compares(Hash session, long machines) {
+        int oneIn = this == FAST && machines > MANY_MACHINES ? COMPARED_OF_MANY : comparedOneIn;
+        return oneIn > 0 && (session.word(1) & (oneIn - 1)) == 0;
     }
 }

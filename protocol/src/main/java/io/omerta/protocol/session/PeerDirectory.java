@@ -8,4 +8,9 @@ import java.util.OptionalInt;
 public interface PeerDirectory {
     /** The number of a peer, or nothing if it cannot be reached. The node itself has one too. */
     OptionalInt address(PeerId peer);
+
+    /** The same without an object for the answer. */
+    default int addressOr(PeerId peer, int otherwise) {
+        return address(peer).orElse(otherwise);
+    }
 }

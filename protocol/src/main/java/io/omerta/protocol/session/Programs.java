@@ -8,6 +8,7 @@ import io.omerta.protocol.envelope.EnvelopeWriter;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.KnownResults;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.wire.Hash;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class Programs {
     private final KnownResults results;
     private final int segmentsMax;
     private Engine engine = Engine.FAST;
+    private long opened;
     private @Nullable Turn spare;
     private @Nullable ChainStates states;
 
@@ -86,8 +88,9 @@ public final class Programs {
         return this;
     }
 
-    Engine engine() {
-        return engine;
+    /** Whether the reference repeats the steps of a machine that is opened now. */
+    boolean compares(Hash session) {
+        return engine.compares(session, opened++);
     }
 
     /** A parcel as the engine takes it: the reference takes nothing but its bytes. */

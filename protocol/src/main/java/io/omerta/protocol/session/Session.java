@@ -4,9 +4,13 @@ import io.omerta.protocol.envelope.ReplayWindow;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.Arrays;
+import java.util.function.IntConsumer;
 
 /** One machine of a node with what its host keeps for it. */
 final class Session {
+    private static final long[] NO_DEADLINES = {};
+
     final SessionKey key;
     final Hash id;
     final Program.Part part;
@@ -34,7 +38,11 @@ final class Session {
     /** How often the machine drew random bytes. */
     long draws;
 
-    final Deadlines deadlines = new Deadlines();
+    /** A bit for each timer that runs. */
+    private long armed;
+
+    /** When they run out by the node's clock, by their numbers; kept only while a journal is taken again. */
+    private long[] deadlinesNanos = NO_DEADLINES;
 
     /** What the table of sessions knows of it. */
     boolean isFiledAsBegun;
@@ -52,9 +60,15 @@ final class Session {
     private String opening = "";
 
     /** How many messages it has sent, by the number of their type. */
-    private final long[] sent;
+    private final int[] sent;
 
-    Session(SessionKey key, Program.Part part, PeerId opener, PeerId self, SessionObserver observer, Engine engine) {
+    Session(
+            SessionKey key,
+            Program.Part part,
+            PeerId opener,
+            PeerId self,
+            SessionObserver observer,
+            boolean isCompared) {
         this.key = key;
         this.id = key.session();
         this.part = part;
@@ -62,8 +76,8 @@ final class Session {
         this.opener = opener;
         this.isOwn = opener.equals(self);
         this.observer = observer.stepsOf(key);
-        this.isCompared = engine.compares(id);
-        this.sent = new long[part.program().messages()];
+        this.isCompared = isCompared;
+        this.sent = new int[part.program().messages()];
         this.configuration = part.machine().initial();
     }
 
@@ -97,6 +111,37 @@ final class Session {
 
     /** A number not used before for messages of a type. */
     long nextSequence(int message) {
-        return sent[message]++;
+        return Integer.toUnsignedLong(sent[message]++);
+    }
+
+    void arm(int timer) {
+        armed |= 1L << timer;
+    }
+
+    /** Forgets a timer; false if it was not armed. */
+    boolean disarm(int timer) {
+        if (timer < 0 || timer >= Long.SIZE || (armed >>> timer & 1) == 0) {
+            return false;
+        }
+        armed &= ~(1L << timer);
+        return true;
+    }
+
+    /** In the order of their numbers. */
+    void forEachArmed(IntConsumer timer) {
+        for (long left = armed; left != 0; left &= left - 1) {
+            timer.accept(Long.numberOfTrailingZeros(left));
+        }
+    }
+
+    void keepDeadline(int timer, long nanos) {
+        if (timer >= deadlinesNanos.length) {
+            deadlinesNanos = Arrays.copyOf(deadlinesNanos, timer + 1);
+        }
+        deadlinesNanos[timer] = nanos;
+    }
+
+    long deadlineNanos(int timer) {
+        return deadlinesNanos[timer];
     }
 }

@@ -28,7 +28,6 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructuralHash;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +49,8 @@ public final class SessionHost implements Machine {
 
     /** What an envelope adds to a body, at most. */
     private static final int ENVELOPE_BYTES = 1024;
+
+    private static final int NOWHERE = Integer.MIN_VALUE;
 
     private final NodeSurroundings.Shared node;
     private final PeerId self;
@@ -145,8 +146,8 @@ public final class SessionHost implements Machine {
     private void restore(long nowNanos, List<byte[]> journal, Effects effects) {
         journal.forEach(entry -> programs.giveBack(replay(entry)));
         for (Session session : sessions.begun()) {
-            session.deadlines.forEach((timer, deadline) ->
-                    effects.startTimer(timerName(session, timer), Math.max(0, deadline - nowNanos)));
+            session.forEachArmed(timer -> effects.startTimer(
+                    timerName(session, timer), Math.max(0, session.deadlineNanos(timer) - nowNanos)));
         }
     }
 
@@ -252,7 +253,7 @@ public final class SessionHost implements Machine {
         } else {
             boolean isOfLock = part.role().equals(part.program().roleForLocks) && sessions.lockRoom.takes(opener);
             if (isOfLock || opener.equals(self) || sessions.hasRoomFor(opener)) {
-                Session session = new Session(key, part, opener, self, observer, programs.engine());
+                Session session = new Session(key, part, opener, self, observer, programs.compares(id));
                 session.isInLockRoom = isOfLock;
                 return session;
             }
@@ -277,7 +278,7 @@ public final class SessionHost implements Machine {
     private void expire(Turn turn, long name) {
         int timer = (int) (name / SESSIONS_EVER);
         Session session = sessions.find(name % SESSIONS_EVER);
-        if (session == null || !session.deadlines.disarm(timer)) {
+        if (session == null || !session.disarm(timer)) {
             observer.refused(SessionRefusal.NO_TIMER, Long.toString(name));
         } else {
             step(turn, session, new MachineInput.Expired(timer));
@@ -331,7 +332,7 @@ public final class SessionHost implements Machine {
         take(turn, session, input);
         Session displaced = sessions.file(session);
         if (displaced != null) {
-            displaced.deadlines.forEach((timer, deadline) -> turn.cancelTimer(timerName(displaced, timer)));
+            displaced.forEachArmed(timer -> turn.cancelTimer(timerName(displaced, timer)));
             observer.displaced(displaced.key);
         }
         if (isNew && !session.isKept() && turn.appended.size() == blocks) {
@@ -341,9 +342,11 @@ public final class SessionHost implements Machine {
             return;
         }
         turn.change();
-        turn.touched.add(session.key);
-        if (session.hasEnded()) {
-            turn.ended.add(session.key);
+        if (turn.answers.areEarlier()) {
+            turn.touched.add(session.key);
+            if (session.hasEnded()) {
+                turn.ended.add(session.key);
+            }
         }
     }
 
@@ -375,10 +378,13 @@ public final class SessionHost implements Machine {
             append(turn, append.body());
         } else if (effect instanceof MachineEffect.ArmTimer arm) {
             long deadlineNanos = turn.afterMillis(arm.delayMillis());
-            session.deadlines.arm(arm.timer(), deadlineNanos);
+            session.arm(arm.timer());
+            if (turn.answers.areEarlier()) {
+                session.keepDeadline(arm.timer(), deadlineNanos);
+            }
             turn.startTimer(timerName(session, arm.timer()), deadlineNanos - turn.nowNanos);
         } else if (effect instanceof MachineEffect.CancelTimer cancel) {
-            session.deadlines.disarm(cancel.timer());
+            session.disarm(cancel.timer());
             turn.cancelTimer(timerName(session, cancel.timer()));
         } else if (effect instanceof MachineEffect.Compose compose) {
             session.hasActed = true;
@@ -392,8 +398,8 @@ public final class SessionHost implements Machine {
     }
 
     private void send(Turn turn, Session session, MachineEffect.Send send) {
-        OptionalInt address = directory.address(send.to());
-        if (address.isEmpty()) {
+        int address = directory.addressOr(send.to(), NOWHERE);
+        if (address == NOWHERE) {
             observer.refused(SessionRefusal.UNSENDABLE, send.message().name() + " to " + send.to());
             return;
         }
@@ -406,7 +412,7 @@ public final class SessionHost implements Machine {
         }
         int number = session.part.machine().messageNumber(message);
         turn.send(
-                address.getAsInt(),
+                address,
                 new SealedMessage(
                         programs.writer(),
                         session.part.program().form(number),

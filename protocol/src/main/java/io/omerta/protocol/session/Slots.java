@@ -18,6 +18,9 @@ final class Slots<T> {
     private @Nullable Object[] objects = new Object[8];
     private int size;
 
+    /** One less than the slots; here, so that a search need not wait for the length of an array. */
+    private int mask = hashes.length - 1;
+
     int size() {
         return size;
     }
@@ -55,6 +58,7 @@ final class Slots<T> {
             @Nullable Object[] theirs = objects;
             hashes = new int[2 * fewer.length];
             objects = new Object[hashes.length];
+            mask = hashes.length - 1;
             for (int slot = 0; slot < fewer.length; slot++) {
                 if (fewer[slot] != 0) {
                     put(fewer[slot], theirs[slot]);
@@ -70,7 +74,6 @@ final class Slots<T> {
         while (objects[free] != object) {
             free = next(free);
         }
-        int mask = hashes.length - 1;
         for (int slot = after(free); hashes[slot] != 0; slot = after(slot)) {
             if (((slot - home(hashes[slot])) & mask) >= ((slot - free) & mask)) {
                 hashes[free] = hashes[slot];
@@ -106,10 +109,10 @@ final class Slots<T> {
     }
 
     private int home(int mixed) {
-        return mixed >>> Integer.numberOfLeadingZeros(hashes.length - 1);
+        return mixed >>> Integer.numberOfLeadingZeros(mask);
     }
 
     private int after(int slot) {
-        return (slot + 1) & (hashes.length - 1);
+        return (slot + 1) & mask;
     }
 }

@@ -41,7 +41,7 @@ final class Turn {
     private int effects;
     private boolean changing;
 
-    /** The machines that took the input, or what came of it; one may be there several times. */
+    /** Only of an input that is taken again: the machines that took it, or what came of it; one may be there several times. */
     final List<SessionKey> touched = new ArrayList<>(2);
 
     /** Those that thereby ended, in order. */

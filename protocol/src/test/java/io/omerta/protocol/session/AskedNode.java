@@ -38,6 +38,6 @@ public record AskedNode(
                                 identity.peerId(),
                                 identity.peerId(),
                                 SessionObserver.none(),
-                                Engine.FAST));
+                                false));
     }
 }

@@ -127,7 +127,7 @@ final class SessionNodes implements MachineFactory {
                         self.identity(),
                         self.chain(),
                         own == null ? programs : faultyPrograms.computeIfAbsent(own, this::programs),
-                        population::address,
+                        population,
                         knowledge,
                         trust,
                         senses.apply(natives),

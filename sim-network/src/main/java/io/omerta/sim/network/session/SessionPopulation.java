@@ -7,6 +7,7 @@ import io.omerta.protocol.crypto.PeerIndex;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.session.PeerDirectory;
 import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Every provider recorded its acquaintances in its first hour and one of them again two hours before the run, when every
  * consumer recorded the providers that it deals with.
  */
-final class SessionPopulation {
+final class SessionPopulation implements PeerDirectory {
     /** What clocks show when the run begins. */
     static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
@@ -163,10 +164,17 @@ final class SessionPopulation {
     }
 
     /** Where a peer is reached, under whatever name. */
-    OptionalInt address(PeerId peer) {
+    @Override
+    public OptionalInt address(PeerId peer) {
+        int node = addressOr(peer, PeerIndex.NONE);
+        return node == PeerIndex.NONE ? OptionalInt.empty() : OptionalInt.of(node);
+    }
+
+    @Override
+    public int addressOr(PeerId peer, int otherwise) {
         int known = addresses.of(peer);
         int node = known == PeerIndex.NONE ? aliases.of(peer) : known;
-        return node == PeerIndex.NONE ? OptionalInt.empty() : OptionalInt.of(node);
+        return node == PeerIndex.NONE ? otherwise : node;
     }
 
     /** The node of a peer that was there before the run. */
@@ -269,9 +277,12 @@ final class SessionPopulation {
     private List<Integer> drawn(int[] from, int except, int count, String purpose) {
         RandomStream stream = streams.stream(purpose, except);
         IntPredicate isEligible = node -> node != except && canMeet(node, except);
-        return from.length <= spec.roles().shuffledMax()
-                ? Draws.byShuffling(from, isEligible, count, stream)
-                : Draws.oneByOne(from, isEligible, count, stream);
+        if (from.length > spec.roles().shuffledMax()) {
+            return Draws.oneByOne(from, isEligible, count, stream);
+        }
+        return community[except] == 0
+                ? Draws.byShuffling(from, except, count, stream)
+                : Draws.byShuffling(from, isEligible, count, stream);
     }
 
     private boolean canMeet(int one, int other) {

@@ -51,4 +51,23 @@ class DrawsTest {
         Draws.oneByOne(IntStream.range(0, 1_000_000).toArray(), seen::add, 30, stream);
         assertEquals(30, seen.size());
     }
+
+    @Test
+    void whatIsDrawnByShufflingIsTheBeginningOfAWholeShuffle() {
+        for (int seed = 0; seed < 400; seed++) {
+            int[] from = IntStream.range(0, stream.nextInt(1 << stream.nextInt(11)))
+                    .map(place -> 2 * place)
+                    .toArray();
+            int except = stream.nextInt(2 * from.length + 1);
+            int count = stream.nextInt(20);
+            int[] whole = Arrays.stream(from).filter(node -> node != except).toArray();
+            new RandomStreams(seed).stream("draws").shuffle(whole);
+            List<Integer> expected = Arrays.stream(whole).limit(count).boxed().toList();
+
+            assertEquals(expected, Draws.byShuffling(from, except, count, new RandomStreams(seed).stream("draws")));
+            assertEquals(
+                    expected,
+                    Draws.byShuffling(from, node -> node != except, count, new RandomStreams(seed).stream("draws")));
+        }
+    }
 }
