@@ -101,11 +101,17 @@ public final class DeclaredProperties implements SessionCheck {
         if (role == null || !isLookedAt(step.key().session())) {
             return;
         }
-        for (Invariant invariant : role.invariants) {
-            if (invariant.sight.isTouchedBy(step)) {
+        for (int i = 0; i < role.invariants.size(); i++) {
+            Invariant invariant = role.invariants.get(i);
+            if (!invariant.sight.isTouchedBy(step)) {
+                continue;
+            }
+            if (evaluator.evaluate(invariant.property, step.session().get(), role.visible)
+                    instanceof PropertySpec.Verdict.Holds) {
+                findings.held(1);
+            } else {
                 findings.expect(
-                        evaluator.evaluate(invariant.property, step.session().get(), role.visible)
-                                instanceof PropertySpec.Verdict.Holds,
+                        false,
                         step.timeNanos(),
                         () -> invariant.property.model().name() + " after " + step);
             }

@@ -32,7 +32,7 @@ public final class SessionBook {
         private long begunNanos;
         private @Nullable Configuration configuration;
 
-        /** Made when a property looks at it. */
+        /** Made when a property looks at it, and kept over the steps that nobody wants to see. */
         private @Nullable Instance instance;
 
         private @Nullable Group group;
@@ -44,7 +44,6 @@ public final class SessionBook {
         }
 
         /** Files a step, and shows it to those who want to see it; false if the machine has not left its initial state. */
-        @SuppressWarnings("ReferenceEquality") // a step that changes nothing leaves the same object
         public boolean file(long timeNanos, MachineInput input, Outcome outcome, StepAudience audience) {
             nowNanos = timeNanos;
             Configuration next = outcome.next();
@@ -54,15 +53,13 @@ public final class SessionBook {
             steps++;
             Group others = group == null ? join() : group;
             Configuration before = configuration;
-            if (next != before) {
-                configuration = next;
-                instance = null;
-            }
+            configuration = next;
             if (next.state().terminal() && others.hasEnded()) {
                 sessions.remove(new Name(key.transaction(), key.session()));
             }
             long watchers = audience.of(before, input, outcome);
             if (watchers != 0) {
+                instance = null;
                 audience.show(watchers, new SessionStep(timeNanos, node, peer, key, input, outcome, before, others));
             }
             return true;

@@ -67,6 +67,7 @@ public final class StepAudience {
         this.messages = interests.stream()
                 .flatMap(interest -> interest.sent().stream())
                 .distinct()
+                .map(String::intern)
                 .toArray(String[]::new);
         this.onMessage = List.of(messages).stream()
                 .mapToLong(message -> who(interest -> interest.sent().contains(message)))
@@ -90,6 +91,7 @@ public final class StepAudience {
      *
      * @param before null if the machine had not begun
      */
+    @SuppressWarnings("ReferenceEquality") // names of messages are interned
     long of(@Nullable Configuration before, MachineInput input, Outcome outcome) {
         long bits = always | ofChange(before, outcome.next());
         if (input instanceof MachineInput.Triggered) {
@@ -99,7 +101,7 @@ public final class StepAudience {
         for (int i = 0; i < effects.size(); i++) {
             if (effects.get(i) instanceof MachineEffect.Send send) {
                 for (int message = 0; message < messages.length; message++) {
-                    bits |= messages[message].equals(send.message().name()) ? onMessage[message] : 0;
+                    bits |= messages[message] == send.message().name() ? onMessage[message] : 0;
                 }
             } else if (effects.get(i) instanceof MachineEffect.Faulted) {
                 bits |= onFault;
