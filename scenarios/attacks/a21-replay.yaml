@@ -3,25 +3,25 @@ schema_version: 2
 name: a21-replay
 title: Messages repeated, moved, changed and cut on the wire
 description: |
-  An attacker who has the network, but no node and no key, hears every message of three whole lives of sessions. Beside every
-  second one it sends something of its own making in the name of an honest peer. Everything that it sends is refused, for the
+  An attacker who has the network, but no node and no key, hears every message of four whole lives of sessions. Beside each
+  it sends something of its own making in the name of an honest peer. Everything that it sends is refused, for the
   reason that the table shows, and the sessions come to their end as ever.
 replications: 50
 duration: 12 min
 network: {preset: omerta, nodes: 8, loss: off, overlay: {type: random-regular, degree: 4}}
 workload:
   type: sessions
-  sessions: 2
+  sessions: 4
   interval: 20 s
-  session_duration: 2 min
+  session_duration: 4 min
   wire:
     ways: [replay, redirect, renumber, transplant, alter, truncate, extend, noise]
-    share: 0.5
+    share: 1
 variants:
   - {name: signed}
   - {name: signatures-unverified, set: {workload.signer: unverified}}
 expect:
-  - {id: sessions-go-on, variant: signed, metric: sessions.settled, over: every, at_least: 2}
+  - {id: sessions-go-on, variant: signed, metric: sessions.settled, over: every, at_least: 4}
 attack:
   id: A21
   attacker: somebody who has the network, but no node and no key
