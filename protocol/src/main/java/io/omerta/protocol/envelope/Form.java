@@ -22,9 +22,6 @@ public final class Form {
     /** Stands for both in a hash. */
     final long mark;
 
-    /** Whether the last field of a payload is its sender's signature. */
-    final boolean isSigned;
-
     private final int headerBytes;
 
     /** @param recipientRole in which recipients are addressed */
@@ -43,7 +40,6 @@ public final class Form {
                 .append(new Text(recipientRole))
                 .toByteArray();
         this.mark = new StructuralHash().add(beginning).add(names).high();
-        this.isSigned = message.signed();
         this.headerBytes = beginning.length + names.length + 2 * (1 + Hash.BYTES) + 2 * (1 + PeerId.BYTES);
     }
 

@@ -104,7 +104,7 @@ public final class SealedMessage implements Parcel, Mail {
     @Override
     public void addValueTo(StructuralHash hash) {
         hash.add(form.mark).add(session.word(0)).add(sender.word(0)).add(recipient.word(0));
-        if (form.isSigned && body.get(body.size() - 1) instanceof Signature signed) {
+        if (form.message.signed() && body.get(body.size() - 1) instanceof Signature signed) {
             hash.add(signed.word(0));
         } else {
             hash.add(body);

@@ -7,7 +7,7 @@ import org.objectweb.asm.Opcodes;
 /** The transitions that leave one state on one input, in the order in which they are tried. */
 final class Choice extends Tiered {
     final Transition[] transitions;
-    final boolean isEmpty;
+    private final boolean isEmpty;
 
     Choice(Transition[] transitions) {
         this.transitions = transitions;

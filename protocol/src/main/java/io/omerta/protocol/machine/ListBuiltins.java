@@ -140,9 +140,6 @@ final class ListBuiltins {
 
     /** First occurrences, in order. Equality is found by order, because peers could choose hash codes that collide. */
     static ValueList firsts(ValueList list) {
-        if (list.size() <= FEW && isDistinct(list)) {
-            return list;
-        }
         Set<Value> seen = list.size() <= FEW ? null : new TreeSet<>();
         Value[] kept = new Value[list.size()];
         int count = 0;
@@ -153,15 +150,6 @@ final class ListBuiltins {
             }
         }
         return part(list, kept, count);
-    }
-
-    private static boolean isDistinct(ValueList list) {
-        for (int i = 1; i < list.size(); i++) {
-            if (list.indexOf(list.get(i)) < i) {
-                return false;
-            }
-        }
-        return true;
     }
 
     static Value take(BuiltinNode call, Frame frame) {

@@ -45,9 +45,6 @@ public final class Stepper {
     private long composed;
     private Configuration.Waiting[] waiting;
 
-    /** Of the message that is handled next. */
-    private State.Reception reception;
-
     public Stepper(Execution execution) {
         this(execution, null);
     }
@@ -173,8 +170,7 @@ public final class Stepper {
             drop(Drop.NOT_AWAITED, message.name());
             return;
         }
-        reception = machine.states[state].receptions[number];
-        State.Unmatched unmatched = reception.unmatched();
+        State.Unmatched unmatched = machine.states[state].receptions[number].unmatched();
         if (unmatched == null) {
             attempt(MacroStep.MESSAGE, received);
         } else if (unmatched == State.Unmatched.WAITS) {
@@ -191,6 +187,7 @@ public final class Stepper {
     /** Tries the transitions of the state on a message, collects first (4.5). */
     private boolean handle(MessageModel message, PeerId sender, Struct body) {
         State here = machine.states[state];
+        State.Reception reception = here.receptions[machine.messageNumber(message)];
         for (Transition transition : reception.collects()) {
             Collect collect = transition.collect;
             Drop reason = collect == null ? Drop.NOT_A_MEMBER : collect.gather(frame, sender, body);
@@ -347,8 +344,7 @@ public final class Stepper {
     private int oldestAwaited() {
         State here = machine.states[state];
         for (int i = 0; i < waiting.length; i++) {
-            reception = here.receptions[machine.messageNumber(waiting[i].message())];
-            if (reception.unmatched() == null) {
+            if (here.receptions[machine.messageNumber(waiting[i].message())].unmatched() == null) {
                 return i;
             }
         }

@@ -108,11 +108,7 @@ public final class StructuralHash {
 
     /** Adds what {@link #add(Value)} would for the struct of a shape and the first values, one for each of its fields. */
     public StructuralHash addStruct(StructShape shape, Value[] values) {
-        int fields = shape.fields.length;
-        add(Kind.STRUCT.ordinal()).add(shape.namesHash()).add(fields);
-        for (int i = 0; i < fields; i++) {
-            add(values[i]);
-        }
+        add(Kind.STRUCT.ordinal()).add(shape.namesHash()).addFirst(values, shape.fields.length);
         return this;
     }
 
@@ -145,9 +141,13 @@ public final class StructuralHash {
     }
 
     private void addAll(Value[] values) {
-        add(values.length);
-        for (Value value : values) {
-            add(value);
+        addFirst(values, values.length);
+    }
+
+    private void addFirst(Value[] values, int count) {
+        add(count);
+        for (int i = 0; i < count; i++) {
+            add(values[i]);
         }
     }
 

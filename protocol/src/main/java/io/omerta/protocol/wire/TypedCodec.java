@@ -28,11 +28,7 @@ public final class TypedCodec {
     }
 
     /** The first place where a value is not of the type, or null if it is. */
-    @SuppressWarnings("ReferenceEquality") // an equal type is merely checked again
     public @Nullable Mismatch check(Value value) {
-        if (value instanceof Struct struct && struct.checkedAs == type) {
-            return null;
-        }
         Mismatch mismatch = TypeCheck.check(type, value);
         return mismatch == null ? null : mismatch.within(root);
     }
