@@ -69,7 +69,9 @@ final class InteractionTest {
                         .toList();
         return Browser.said(Browser.after(
                 ReportPage.html(result, figures),
-                "document.documentElement.style.scrollBehavior = 'auto'; const wait = (ms) => new Promise(done => setTimeout(done, ms));"
+                "document.documentElement.style.scrollBehavior = 'auto';"
+                        + "const frame = () => new Promise(requestAnimationFrame);"
+                        + "const shown = async (figure) => { figure.scrollIntoView(); await until(() => figure.querySelector('.live')); await frame(); return figure; };"
                         + "const button = (where, text) => [...where.querySelectorAll('button')].find(b => b.textContent === text);"
                         + actions,
                 folder));
@@ -80,18 +82,18 @@ final class InteractionTest {
         assertEquals(
                 List.of("2 s", "many: 0.9", "few: 0.5", "3 s many: 0.99 few: 0.9", "3 s"),
                 said(
-                        "const figure = document.querySelector('figure'); const over = figure.querySelector('.u-over');"
+                        "const figure = await shown(document.querySelector('figure')); const over = figure.querySelector('.u-over');"
                                 + "const box = over.getBoundingClientRect();"
                                 + "over.dispatchEvent(new MouseEvent('mousemove', {bubbles: true, clientX: box.left + box.width / 2, clientY: box.top + 20}));"
-                                + "await wait(200); const hint = figure.querySelector('.hint');"
+                                + "await frame(); const hint = figure.querySelector('.hint');"
                                 + "[...hint.children].forEach(line => say(line.textContent));"
                                 + "const live = figure.querySelector('.live'); live.focus();"
                                 + "const key = (name) => live.dispatchEvent(new KeyboardEvent('keydown', {key: name, bubbles: true}));"
-                                + "key('ArrowRight'); await wait(100); say([...hint.children].map(line => line.textContent).join(' '));"
+                                + "key('ArrowRight'); await frame(); say([...hint.children].map(line => line.textContent).join(' '));"
                                 // Dragging across the second half shows that half.
                                 + "const mouse = (type, part, at) => (at || over).dispatchEvent(new MouseEvent(type, {bubbles: true, button: 0, movementX: 9, clientX: box.left + box.width * part, clientY: box.top + 20}));"
                                 + "mouse('mousemove', 0.5); mouse('mousedown', 0.5); mouse('mousemove', 0.99); mouse('mouseup', 0.99, document);"
-                                + "await wait(200); mouse('mousemove', 0.5); await wait(200); say(hint.firstChild.textContent);",
+                                + "await frame(); mouse('mousemove', 0.5); await frame(); say(hint.firstChild.textContent);",
                         folder));
     }
 
@@ -100,11 +102,11 @@ final class InteractionTest {
         assertEquals(
                 List.of("2 panels", "true", "false", "true true", "not: share", "variant,series"),
                 said(
-                        "document.querySelector('.matrix').scrollIntoView(); await wait(500);"
-                                + "const matrix = document.querySelector('.matrix'); say(matrix.querySelectorAll('.u-over').length + ' panels');"
+                        "const first = await shown(document.querySelector('figure'));"
+                                + "const matrix = await shown(document.querySelector('.matrix')); say(matrix.querySelectorAll('.u-over').length + ' panels');"
                                 + "const entry = button(matrix, 'ping'); say(entry.getAttribute('aria-pressed'));"
                                 + "entry.click(); say(entry.getAttribute('aria-pressed'));"
-                                + "const first = document.querySelector('figure'); button(first, 'what is missing').click();"
+                                + "button(first, 'what is missing').click();"
                                 + "say(button(first, 'what is missing').getAttribute('aria-pressed') + ' ' + button(first, 'log').getAttribute('aria-pressed'));"
                                 + "say(first.querySelector('.axis').textContent);"
                                 + "let taken = ''; document.execCommand = () => { taken = document.activeElement.value || document.querySelector('textarea').value; return true; };"
@@ -121,7 +123,7 @@ final class InteractionTest {
                                 + "const values = () => [...table.tBodies[0].rows].map(row => parseFloat(row.cells[1].textContent.replace(/,/g, ''))).filter(x => !isNaN(x));"
                                 + "heading.click(); say(values().every((x, i, all) => i === 0 || all[i - 1] <= x));"
                                 + "heading.click(); say(values().every((x, i, all) => i === 0 || all[i - 1] >= x));"
-                                + "for (const figure of document.querySelectorAll('figure')) { figure.scrollIntoView(); for (let i = 0; i < 50 && !figure.querySelector('.live'); i++) await wait(50); }"
+                                + "for (const figure of document.querySelectorAll('figure')) await shown(figure);"
                                 + "say([...document.querySelectorAll('figure')].every(figure => figure.querySelector('.live')));"
                                 + "say(document.querySelectorAll('figure b').length);",
                         folder));

@@ -35,9 +35,13 @@ final class ViewPageTest {
         return recording;
     }
 
+    private static String after(String html, String actions, Path folder) throws IOException, InterruptedException {
+        return Browser.after(html, "await until(() => document.body.dataset.ready);" + actions, folder);
+    }
+
     @Test
     void aReaderFindsOutWhyAMessageCameLate(@TempDir Path folder) throws Exception {
-        String seen = Browser.after(
+        String seen = after(
                 ViewPage.html(recording("late news")),
                 "document.getElementById('search').value = 'news';"
                         + "document.getElementById('search').dispatchEvent(new Event('change'));"
@@ -52,7 +56,7 @@ final class ViewPageTest {
 
     @Test
     void aStepLeadsToItsCauseAndTellsWhichGuardKeptItBack(@TempDir Path folder) throws Exception {
-        String seen = Browser.after(
+        String seen = after(
                 ViewPage.html(recording("a session")),
                 "const steps = document.querySelectorAll('#chart g[data-step]'); say(steps.length);"
                         + "say(document.querySelectorAll('#chart .arrow').length);"
@@ -67,15 +71,13 @@ final class ViewPageTest {
 
     @Test
     void aReaderJumpsToFaultsAndLostMessagesAndPlays(@TempDir Path folder) throws Exception {
-        String seen = Browser.after(
+        String seen = after(
                 ViewPage.html(recording("jumps")),
                 "const go = (what) => { document.getElementById('what').value = what; document.getElementById('next').click();"
                         + " say(document.getElementById('now').textContent + ' ' + document.querySelector('#detail h2').textContent); };"
                         + "go('fault'); go('dropped'); go('violation');"
-                        // A browser without a screen draws no frames.
-                        + "window.requestAnimationFrame = (draw) => setTimeout(() => draw(performance.now()), 20);"
                         + "document.getElementById('speed').value = '0'; document.getElementById('play').click();"
-                        + "await new Promise(done => setTimeout(done, 3000));"
+                        + "await until(() => document.getElementById('play').getAttribute('aria-pressed') === 'false');"
                         + "say(document.getElementById('now').textContent);",
                 folder);
 
@@ -93,7 +95,7 @@ final class ViewPageTest {
         String html = ViewPage.html(recording(ATTACK));
         assertFalse(html.contains("<img"), "in the page itself");
 
-        String seen = Browser.after(
+        String seen = after(
                 html,
                 "document.querySelectorAll('#chart g[data-step]')[1].dispatchEvent(new MouseEvent('click', {bubbles: true}));"
                         + "say(document.querySelectorAll('img').length);",
