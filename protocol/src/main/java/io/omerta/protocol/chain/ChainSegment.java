@@ -97,9 +97,7 @@ public record ChainSegment(List<Block> blocks) {
     }
 
     private Struct toStruct() {
-        return Struct.of(
-                CODEC.type().shape(),
-                ValueList.of(blocks.stream().map(Block.CODEC::toStruct).toList()));
+        return Struct.of(CODEC.type().shape(), ValueList.of(blocks, Block.CODEC::toStruct));
     }
 
     private static ChainSegment read(List<Value> values) {

@@ -4,6 +4,8 @@ import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,7 +36,7 @@ public final class PeerViews {
     private final int peersMax;
     private final Hasher hasher;
     private final Verifier verifier;
-    private final TreeMap<PeerId, Acquaintance> acquaintances = new TreeMap<>();
+    private final Map<PeerId, Acquaintance> acquaintances = new LinkedHashMap<>();
     private final TreeSet<Contact> byFirstContact = new TreeSet<>(BY_TIME);
     private final TreeSet<Contact> byLastContact = new TreeSet<>(BY_TIME);
 

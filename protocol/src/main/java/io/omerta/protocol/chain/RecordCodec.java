@@ -8,6 +8,8 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.TypedCodec;
 import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -52,6 +54,16 @@ public final class RecordCodec<T> {
      */
     public T fromStruct(Value struct) {
         return read.apply(((Struct) struct).values());
+    }
+
+    /** Like {@link #fromStruct}, for each element of a list. */
+    public List<T> fromStructs(Value list) {
+        ValueList structs = (ValueList) list;
+        List<T> records = new ArrayList<>(structs.size());
+        for (int i = 0; i < structs.size(); i++) {
+            records.add(fromStruct(structs.get(i)));
+        }
+        return records;
     }
 
     public byte[] encode(T record) {

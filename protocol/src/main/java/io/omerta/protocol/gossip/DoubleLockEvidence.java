@@ -69,7 +69,7 @@ public record DoubleLockEvidence(PeerId consumer, GossipItem first, GossipItem s
                 consumer,
                 GossipItem.CODEC.toStruct(first),
                 GossipItem.CODEC.toStruct(second),
-                ValueList.of(between.stream().map(Block.CODEC::toStruct).toList()));
+                ValueList.of(between, Block.CODEC::toStruct));
     }
 
     private static DoubleLockEvidence read(List<Value> values) {

@@ -4,7 +4,6 @@ import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.chain.RecordCodec;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,7 @@ sealed interface GossipMessage permits Keepalive, Reconcile {
 
     /** Records as a list. */
     static <T> ValueList list(List<T> records, RecordCodec<T> codec) {
-        return ValueList.of(records.stream().map(codec::toStruct).toList());
+        return ValueList.of(records, codec::toStruct);
     }
 
     /**
@@ -51,10 +50,7 @@ sealed interface GossipMessage permits Keepalive, Reconcile {
      * @throws IllegalArgumentException if there are too many, or one breaks a rule
      */
     static <T> List<T> read(Value value, int max, String what, RecordCodec<T> codec) {
-        List<Value> elements = ((ValueList) value).elements();
-        requireAtMost(max, elements, what);
-        List<T> records = new ArrayList<>();
-        elements.forEach(element -> records.add(codec.fromStruct(element)));
-        return records;
+        requireAtMost(max, ((ValueList) value).elements(), what);
+        return codec.fromStructs(value);
     }
 }

@@ -6,7 +6,9 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +51,7 @@ final class ItemStore {
     private final long bytesMax;
     private final KeyTree marks;
     private final TreeMap<Hash, Held> byIdentity = new TreeMap<>();
-    private final TreeMap<Mark, Held> byMark = new TreeMap<>();
+    private final Map<Mark, Held> byMark = new LinkedHashMap<>();
     private final TreeSet<Held> byExpiry = new TreeSet<>(BY_EXPIRY);
     private final TreeMap<PeerId, Share> bySource = new TreeMap<>();
     private long bytes;

@@ -20,7 +20,7 @@ public record Mark(long high, long low) implements Comparable<Mark> {
     static final int DIGITS = 2 * BYTES;
 
     public static Mark of(Hash hash) {
-        return read(ByteBuffer.wrap(hash.toByteArray()));
+        return new Mark(Long.reverseBytes(hash.word(0)), Long.reverseBytes(hash.word(1)));
     }
 
     static Mark read(ByteBuffer from) {

@@ -106,6 +106,9 @@ public record Probe(ByteString prefix, Kind kind, List<Mark> marks) {
             throw new IllegalArgumentException(
                     "marks have " + Mark.BYTES + " bytes each, but " + joined.length() + " were given");
         }
+        if (joined.length() == 0) {
+            return List.of();
+        }
         ByteBuffer from = ByteBuffer.wrap(joined.toByteArray());
         List<Mark> marks = new ArrayList<>();
         while (from.hasRemaining()) {

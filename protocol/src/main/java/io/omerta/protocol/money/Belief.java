@@ -5,15 +5,16 @@ import static io.omerta.protocol.money.MoneyAccount.plus;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Set;
 
 /**
  * Whom one peer believes, and for how much: what it has itself dealt with another, less what it has at risk with it. Used for
@@ -46,8 +47,8 @@ public final class Belief {
     }
 
     private final MoneyTerms terms;
-    private final Map<PeerId, Dealt> dealt = new TreeMap<>();
-    private final TreeSet<PeerId> nothing = new TreeSet<>();
+    private final Map<PeerId, Dealt> dealt = new LinkedHashMap<>();
+    private final Set<PeerId> nothing = new LinkedHashSet<>();
     private final LinkedHashMap<Hash, Risk> risks = new LinkedHashMap<>();
     private final Map<PeerId, Long> atRisk = new LinkedHashMap<>();
     private long servedAtRisk;
@@ -89,12 +90,12 @@ public final class Belief {
 
     /** Everybody with whom anything was dealt. */
     public List<PeerId> known() {
-        return List.copyOf(dealt.keySet());
+        return dealt.keySet().stream().sorted().toList();
     }
 
     /** Everybody who is excluded. */
     public List<PeerId> excluded() {
-        return List.copyOf(nothing);
+        return nothing.stream().sorted().toList();
     }
 
     /** What was dealt with a peer, halved since. */
@@ -120,12 +121,12 @@ public final class Belief {
     }
 
     public boolean isExcluded(PeerId name) {
-        return nothing.contains(name);
+        return !nothing.isEmpty() && nothing.contains(name);
     }
 
     /** What a peer is believed for. */
     public long believedMicros(PeerId name, long nowSeconds) {
-        return nothing.contains(name) ? 0 : dealtMicros(name, nowSeconds);
+        return isExcluded(name) ? 0 : dealtMicros(name, nowSeconds);
     }
 
     /** What a peer is believed for, less what is at risk with it. */
@@ -149,13 +150,14 @@ public final class Belief {
     /** What of a risk neither the consumer nor the witnesses that speak for it are believed for. */
     public long needMicros(long riskMicros, PeerId consumer, Collection<PeerId> witnesses, long nowSeconds) {
         long believed = spareMicros(consumer, nowSeconds);
-        long[] spares = witnesses.stream()
-                .mapToLong(witness -> spareMicros(witness, nowSeconds))
-                .sorted()
-                .limit(WITNESSES_IN_COMMON)
-                .toArray();
-        for (long spare : spares) {
-            believed = plus(believed, spare);
+        long[] spares = new long[witnesses.size()];
+        int count = 0;
+        for (PeerId witness : witnesses) {
+            spares[count++] = spareMicros(witness, nowSeconds);
+        }
+        Arrays.sort(spares);
+        for (int i = 0; i < Math.min(count, WITNESSES_IN_COMMON); i++) {
+            believed = plus(believed, spares[i]);
         }
         return Math.max(0, riskMicros - believed);
     }
@@ -214,11 +216,21 @@ public final class Belief {
 
     /** Those who are believed for anything, for most first. */
     public List<PeerId> mostBelieved(long nowSeconds) {
-        return dealt.keySet().stream()
-                .filter(name -> spareMicros(name, nowSeconds) > 0)
-                .sorted(Comparator.comparingLong((PeerId name) -> -spareMicros(name, nowSeconds))
-                        .thenComparing(Comparator.naturalOrder()))
-                .toList();
+        record Spare(PeerId name, long micros) implements Comparable<Spare> {
+            @Override
+            public int compareTo(Spare other) {
+                return micros == other.micros ? name.compareTo(other.name) : Long.compare(other.micros, micros);
+            }
+        }
+        List<Spare> spares = new ArrayList<>(dealt.size());
+        for (PeerId name : dealt.keySet()) {
+            long micros = spareMicros(name, nowSeconds);
+            if (micros > 0) {
+                spares.add(new Spare(name, micros));
+            }
+        }
+        Collections.sort(spares);
+        return spares.stream().map(Spare::name).toList();
     }
 
     /** What is at risk because of a lock; empty if nothing is. */

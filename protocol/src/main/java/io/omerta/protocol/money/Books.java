@@ -303,10 +303,13 @@ public final class Books {
     /** Locks of which those who were awake may know more: this peer slept, and has not settled them since. */
     public List<MoneyLock> missed() {
         long now = nowSeconds();
-        return records.locks.values().stream()
-                .filter(lock -> missed.is(lock, now))
-                .map(HeardLock::known)
-                .toList();
+        List<MoneyLock> all = new ArrayList<>();
+        for (HeardLock lock : records.locks.values()) {
+            if (missed.is(lock, now)) {
+                all.add(lock.known());
+            }
+        }
+        return all;
     }
 
     /** Whether a lock is one of {@link #missed}. */

@@ -2,7 +2,6 @@ package io.omerta.protocol.money;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.util.Collection;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
@@ -15,11 +14,8 @@ import java.util.function.ToLongFunction;
  */
 public record Hearsay(
         Map<PeerId, ? extends Map<Hash, Word>> words, ToLongFunction<PeerId> beliefMicros, long stakeMicros) {
-    long weightMicros(Collection<PeerId> names) {
-        long sum = 0;
-        for (PeerId name : names) {
-            sum += Math.min(beliefMicros.applyAsLong(name), Long.MAX_VALUE - sum);
-        }
-        return sum;
+    /** The weight of some voices with one more. */
+    long withMicros(long weightMicros, PeerId name) {
+        return weightMicros + Math.min(beliefMicros.applyAsLong(name), Long.MAX_VALUE - weightMicros);
     }
 }

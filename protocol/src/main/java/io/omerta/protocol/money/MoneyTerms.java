@@ -2,10 +2,10 @@ package io.omerta.protocol.money;
 
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * What all members of a network agree on about money.
@@ -39,7 +39,7 @@ public record MoneyTerms(
     /** @throws IllegalArgumentException if an amount is negative, or so great that sums might not fit into 64 bits */
     public MoneyTerms {
         grantsMicros = Collections.unmodifiableMap(new TreeMap<>(grantsMicros));
-        rules = Collections.unmodifiableSet(new TreeSet<>(rules));
+        rules = Collections.unmodifiableSet(rules.isEmpty() ? EnumSet.noneOf(MoneyRule.class) : EnumSet.copyOf(rules));
         long sum = 0;
         for (Map.Entry<PeerId, Long> grant : grantsMicros.entrySet()) {
             if (grant.getValue() < 0 || grant.getValue() > (1L << 60) - sum) {

@@ -91,17 +91,17 @@ final class Vouched extends Settling {
     }
 
     private boolean isEnough(HeardLock lock, Predicate<Word> supports) {
-        List<Said> all = said.getOrDefault(lock, List.of());
-        return all.stream().anyMatch(one -> supports.test(one.word()))
-                && (!records.terms.has(MoneyRule.WEIGHT)
-                        || weight(lock, supports) >= Math.max(1, hearsay.stakeMicros()));
+        return records.terms.has(MoneyRule.WEIGHT)
+                ? weight(lock, supports) >= Math.max(1, hearsay.stakeMicros())
+                : said.getOrDefault(lock, List.of()).stream().anyMatch(one -> supports.test(one.word()));
     }
 
     private long weight(HeardLock lock, Predicate<Word> supports) {
-        return hearsay.weightMicros(said.getOrDefault(lock, List.of()).stream()
-                .filter(one -> supports.test(one.word()))
-                .map(Said::by)
-                .toList());
+        long weight = 0;
+        for (Said one : said.getOrDefault(lock, List.of())) {
+            weight = supports.test(one.word()) ? hearsay.withMicros(weight, one.by()) : weight;
+        }
+        return weight;
     }
 
     @Override

@@ -67,8 +67,7 @@ public final class Recall {
         private static Answer read(List<Value> values) {
             return new Answer(
                     values.get(1) instanceof Value.Absent ? null : SignedHeader.CODEC.fromStruct(values.get(1)),
-                    ((ValueList) values.get(2))
-                            .elements().stream().map(ByteString.class::cast).toList());
+                    ((ValueList) values.get(2)).elements(ByteString.class));
         }
 
         /** As it travels. */

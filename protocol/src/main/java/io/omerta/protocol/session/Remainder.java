@@ -102,8 +102,8 @@ record Remainder(long numbers, List<Appended> blocks, List<SessionKey> ended) {
         return Struct.of(
                 CODEC.type().shape(),
                 new Value.Int(numbers),
-                ValueList.of(blocks.stream().map(Appended.CODEC::toStruct).toList()),
-                ValueList.of(ended.stream().map(KEY::toStruct).toList()));
+                ValueList.of(blocks, Appended.CODEC::toStruct),
+                ValueList.of(ended, KEY::toStruct));
     }
 
     private static Remainder read(List<Value> values) {

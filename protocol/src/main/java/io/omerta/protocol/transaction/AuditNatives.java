@@ -254,7 +254,7 @@ public final class AuditNatives {
     }
 
     private static ValueList discrepancies(List<Discrepancy> found) {
-        return ValueList.of(found.stream().map(Discrepancy::toStruct).toList());
+        return ValueList.of(found, Discrepancy::toStruct);
     }
 
     private static List<ByteString> pages(Value list) {

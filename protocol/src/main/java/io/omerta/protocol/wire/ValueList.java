@@ -3,6 +3,7 @@ package io.omerta.protocol.wire;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Values in an order; they need not be of one kind. */
@@ -36,6 +37,19 @@ public final class ValueList implements Value {
     /** @throws IllegalArgumentException if the list would exceed {@link Limits} */
     public static ValueList of(Value... elements) {
         return new ValueList(elements.clone());
+    }
+
+    /**
+     * The values that stand for things.
+     *
+     * @throws IllegalArgumentException if the list would exceed {@link Limits}
+     */
+    public static <T> ValueList of(List<T> things, Function<? super T, ? extends Value> value) {
+        Value[] elements = new Value[things.size()];
+        for (int i = 0; i < elements.length; i++) {
+            elements[i] = value.apply(things.get(i));
+        }
+        return new ValueList(elements);
     }
 
     /**
@@ -86,6 +100,19 @@ public final class ValueList implements Value {
     /** The elements, unmodifiable. */
     public List<Value> elements() {
         return Collections.unmodifiableList(Arrays.asList(elements));
+    }
+
+    /**
+     * The elements of a list whose type says what they are, unmodifiable.
+     *
+     * @throws ClassCastException if one is something else
+     */
+    @SuppressWarnings("unchecked") // each is looked at
+    public <T extends Value> List<T> elements(Class<T> type) {
+        for (Value element : elements) {
+            type.cast(element);
+        }
+        return (List<T>) List.of(elements);
     }
 
     @Override

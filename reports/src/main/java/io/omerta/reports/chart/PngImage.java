@@ -14,7 +14,9 @@ import java.util.zip.Deflater;
  */
 final class PngImage {
     private static final byte[] SIGNATURE = {(byte) 0x89, 'P', 'N', 'G', '\r', '\n', 0x1A, '\n'};
-    private static final int COMPRESSION = 4;
+    /** The next level makes charts a fifth smaller and takes nearly three times as long. */
+    private static final int COMPRESSION = 3;
+
     private static final int BYTES_PER_PIXEL = 3;
 
     private PngImage() {}
@@ -42,13 +44,13 @@ final class PngImage {
         int width = image.getWidth();
         byte[] rows = new byte[(BYTES_PER_PIXEL * width + 1) * image.getHeight()];
         int place = 0;
-        for (int i = 0; i < pixels.length; i++) {
-            if (i % width == 0) {
-                place++;
+        for (int first = 0; first < pixels.length; first += width) {
+            place++;
+            for (int i = first; i < first + width; i++) {
+                rows[place++] = (byte) (pixels[i] >> 16);
+                rows[place++] = (byte) (pixels[i] >> 8);
+                rows[place++] = (byte) pixels[i];
             }
-            rows[place++] = (byte) (pixels[i] >> 16);
-            rows[place++] = (byte) (pixels[i] >> 8);
-            rows[place++] = (byte) pixels[i];
         }
         return rows;
     }

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run;
 
+import com.sun.management.ThreadMXBean;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.kernel.EventKernel;
@@ -22,6 +23,8 @@ import java.util.Locale;
  */
 final class MessageRate {
     private static final double NANOS_PER_SECOND = 1e9;
+
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private MessageRate() {}
 
@@ -70,11 +73,11 @@ final class MessageRate {
     }
 
     private static long allocatedBytes() {
-        return ((com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean()).getCurrentThreadAllocatedBytes();
+        return THREADS.getCurrentThreadAllocatedBytes();
     }
 
     private static long threadNanos() {
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        return THREADS.getCurrentThreadCpuTime();
     }
 
     private static long processNanos() {

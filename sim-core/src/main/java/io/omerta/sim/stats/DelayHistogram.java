@@ -126,14 +126,11 @@ public final class DelayHistogram {
         }
         // One ulp less, so that a product such as 0.07 * 100 is not rounded up to the next rank.
         long rank = Math.max(1, (long) Math.ceil(Math.nextDown(probability) * count));
-        long reached = 0;
-        for (HistogramIterationValue bucket : histogram.recordedValues()) {
-            reached += bucket.getCountAddedInThisIterationStep();
-            if (reached >= rank) {
-                return Math.min(bucket.getValueIteratedTo(), maximumNanos);
-            }
-        }
-        return Double.POSITIVE_INFINITY;
+        long resolved = histogram.getTotalCount();
+        // The histogram rounds a share up to a rank, so it is asked for half a rank less.
+        return rank > resolved
+                ? Double.POSITIVE_INFINITY
+                : Math.min(histogram.getValueAtPercentile(100 * (rank - 0.5) / resolved), maximumNanos);
     }
 
     /**

@@ -6,8 +6,9 @@ import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** What neighbours say of money: how much each may, what is heard of it, and what is answered. */
 final class Exchange {
@@ -25,7 +26,7 @@ final class Exchange {
     private final MoneyNode node;
     private final Spreading spreading;
     private final MoneyObserver observer;
-    private final TreeMap<PeerId, TokenBucket> rates = new TreeMap<>();
+    private final Map<PeerId, TokenBucket> rates = new LinkedHashMap<>();
 
     Exchange(MoneyNode node, Spreading spreading, MoneyObserver observer) {
         this.node = node;

@@ -112,7 +112,6 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
                 ((Value.Int) values.get(1)).value(),
                 (ByteString) values.get(2),
                 ((Value.Int) values.get(3)).value(),
-                ((ValueList) values.get(4))
-                        .elements().stream().map(PeerId.class::cast).toList());
+                ((ValueList) values.get(4)).elements(PeerId.class));
     }
 }

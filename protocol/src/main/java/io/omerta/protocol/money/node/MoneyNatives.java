@@ -228,7 +228,7 @@ public final class MoneyNatives {
     }
 
     private static List<Struct> structs(ValueList values) {
-        return values.elements().stream().map(Struct.class::cast).toList();
+        return values.elements(Struct.class);
     }
 
     private boolean hearHeld(ValueList locks, ValueList closings, ValueList totals) {
@@ -460,7 +460,7 @@ public final class MoneyNatives {
     }
 
     private static List<PeerId> peers(Value value) {
-        return ((ValueList) value).elements().stream().map(PeerId.class::cast).toList();
+        return ((ValueList) value).elements(PeerId.class);
     }
 
     private static long number(Value value) {

@@ -64,7 +64,7 @@ final class OpeningForm {
     }
 
     private static ValueList days(List<Long> days) {
-        return ValueList.of(days.stream().map(Value.Int::new).toList());
+        return ValueList.of(days, Value.Int::new);
     }
 
     private static List<Long> days(Value days) {

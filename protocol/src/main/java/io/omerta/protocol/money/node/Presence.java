@@ -4,9 +4,10 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -32,10 +33,10 @@ final class Presence {
         long silentSeconds;
     }
 
-    private final TreeMap<PeerId, Contact> contacts = new TreeMap<>();
+    private final Map<PeerId, Contact> contacts = new LinkedHashMap<>();
 
     /** Health checks that a witness has missed in a row. */
-    private final TreeMap<PeerId, Long> misses = new TreeMap<>();
+    private final Map<PeerId, Long> misses = new LinkedHashMap<>();
 
     /** A neighbour has said something. */
     void heard(PeerId from, long itsSeconds, long nowSeconds) {
@@ -113,7 +114,7 @@ final class Presence {
                 reliable.add(new Known(peer, contact.firstSeconds));
             }
         });
-        reliable.sort(Comparator.comparingLong(Known::firstSeconds));
+        reliable.sort(Comparator.comparingLong(Known::firstSeconds).thenComparing(Known::peer));
         return reliable.stream().map(Known::peer).toList();
     }
 

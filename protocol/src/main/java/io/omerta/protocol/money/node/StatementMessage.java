@@ -61,16 +61,12 @@ record StatementMessage(
     }
 
     private Struct toStruct() {
-        Value[] probed = new Value[probes.size()];
-        for (int i = 0; i < probed.length; i++) {
-            probed[i] = Probe.CODEC.toStruct(probes.get(i));
-        }
         return Struct.ofOwned(
                 CODEC.type().shape(),
                 new Value.Timestamp(timeMillis),
                 Probe.join(news),
                 Probe.join(wanted),
-                ValueList.ofOwned(probed),
+                ValueList.of(probes, Probe.CODEC::toStruct),
                 Probe.join(missing),
                 ValueList.of(statements));
     }
@@ -80,10 +76,8 @@ record StatementMessage(
                 ((Value.Timestamp) values.get(0)).millis(),
                 Probe.separate((ByteString) values.get(1)),
                 Probe.separate((ByteString) values.get(2)),
-                ((ValueList) values.get(3))
-                        .elements().stream().map(Probe.CODEC::fromStruct).toList(),
+                Probe.CODEC.fromStructs(values.get(3)),
                 Probe.separate((ByteString) values.get(4)),
-                ((ValueList) values.get(5))
-                        .elements().stream().map(ByteString.class::cast).toList());
+                ((ValueList) values.get(5)).elements(ByteString.class));
     }
 }

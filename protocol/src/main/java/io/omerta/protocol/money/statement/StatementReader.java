@@ -164,8 +164,7 @@ public final class StatementReader {
     public static List<Struct> totals(Struct claim) {
         Value metered = claim.shape().equals(MoneyForms.CLOSING.shape()) ? claim.get(3) : claim;
         return metered instanceof Struct receipt && receipt.shape().equals(MoneyForms.METERED_RECEIPT.shape())
-                ? ((ValueList) receipt.get(1))
-                        .elements().stream().map(Struct.class::cast).toList()
+                ? ((ValueList) receipt.get(1)).elements(Struct.class)
                 : List.of();
     }
 
@@ -257,6 +256,6 @@ public final class StatementReader {
     }
 
     private static List<PeerId> peers(Value value) {
-        return ((ValueList) value).elements().stream().map(PeerId.class::cast).toList();
+        return ((ValueList) value).elements(PeerId.class);
     }
 }

@@ -2,22 +2,21 @@ package io.omerta.sim.network.observe;
 
 import io.omerta.sim.kernel.EventKernel;
 import java.io.Serializable;
-import org.HdrHistogram.AbstractHistogram;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.PackedHistogram;
 
 /**
  * The distribution of delays, in a log-linear histogram: quantiles to within 1 %, count and mean exact. Adding two gives
  * the same whatever the order.
  */
-public final class DelayDistribution implements Serializable {
-    private static final long serialVersionUID = 1L;
+public final class DelayDistribution {
     private static final int SIGNIFICANT_DIGITS = 2;
 
     /** The sum of delays outgrows a long, so whole multiples of this are counted apart. No delay is longer. */
     private static final long CARRY_NANOS = EventKernel.MAX_TIME_NANOS + 1;
 
-    private final AbstractHistogram histogram;
+    private final Histogram histogram;
     private long sumNanos;
     private long carries;
 
@@ -25,15 +24,24 @@ public final class DelayDistribution implements Serializable {
         this(new Histogram(SIGNIFICANT_DIGITS));
     }
 
-    private DelayDistribution(AbstractHistogram histogram) {
+    private DelayDistribution(Histogram histogram) {
         this.histogram = histogram;
     }
 
-    /** The same delays in a tenth of the memory or less, but slow to add to. */
-    DelayDistribution packed() {
-        DelayDistribution packed = new DelayDistribution(new PackedHistogram(SIGNIFICANT_DIGITS));
-        packed.add(this);
-        return packed;
+    /** A distribution for as long as a study lasts: thousands of replications are to fit in memory. */
+    record Packed(byte[] histogram, long sumNanos, long carries) implements Serializable {
+        DelayDistribution unpacked() {
+            DelayDistribution delays =
+                    new DelayDistribution(Histogram.decodeFromByteBuffer(ByteBuffer.wrap(histogram), 0));
+            delays.sumNanos = sumNanos;
+            delays.carries = carries;
+            return delays;
+        }
+    }
+
+    Packed packed() {
+        ByteBuffer bytes = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
+        return new Packed(Arrays.copyOf(bytes.array(), histogram.encodeIntoByteBuffer(bytes)), sumNanos, carries);
     }
 
     void record(long delayNanos) {

@@ -3,9 +3,6 @@ package io.omerta.sim.network.observe;
 import io.omerta.sim.network.NetworkObserver;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.region.Region;
-import java.io.IOException;
-import java.io.ObjectOutputStream;
-import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Delays from sending to arrival, for each ordered pair of regions and for each kind of message. Memory grows with the
  * pairs and kinds that occur, not with messages.
  */
-public final class DelayStatistics implements NetworkObserver, Serializable {
-    private static final long serialVersionUID = 1L;
-
+public final class DelayStatistics implements NetworkObserver {
     /** Beyond this, as between measured hosts, all pairs are taken together: nobody looks at a thousand boxes. */
     private static final int MOST_REGIONS = 30;
 
@@ -26,8 +21,7 @@ public final class DelayStatistics implements NetworkObserver, Serializable {
     private final List<String> regionKeys;
     private final int regions;
 
-    /** Null in a copy that is kept or was read, which observes nothing. */
-    private final transient @Nullable NodePopulation population;
+    private final NodePopulation population;
 
     // By pair, from x regions + to; null where nothing arrived.
     private final @Nullable DelayDistribution[] pairs;
@@ -35,9 +29,9 @@ public final class DelayStatistics implements NetworkObserver, Serializable {
     private @Nullable DelayDistribution[] kinds = new DelayDistribution[8];
 
     /** Deliveries that are not in the distributions yet, three words each. */
-    private final transient long[] waiting;
+    private final long[] waiting;
 
-    private transient int waitingWords;
+    private int waitingWords;
 
     public DelayStatistics(NodePopulation population) {
         List<String> keys =
@@ -49,26 +43,13 @@ public final class DelayStatistics implements NetworkObserver, Serializable {
         pairs = new DelayDistribution[regions * regions];
     }
 
-    private DelayStatistics(DelayStatistics other) {
-        regionKeys = other.regionKeys;
-        regions = other.regions;
-        population = null;
-        waiting = new long[0];
-        pairs = packed(other.pairs);
-        kinds = packed(other.kinds);
-    }
-
-    /** The same for as long as a study lasts: thousands of replications are to fit in memory. */
-    DelayStatistics packed() {
+    /** The delays by pair, from x regions + to; null where nothing arrived. */
+    DelayDistribution.@Nullable Packed[] packed() {
         enterWaiting();
-        return new DelayStatistics(this);
-    }
-
-    private static @Nullable DelayDistribution[] packed(@Nullable DelayDistribution[] distributions) {
-        @Nullable DelayDistribution[] packed = new DelayDistribution[distributions.length];
-        for (int i = 0; i < packed.length; i++) {
-            DelayDistribution distribution = distributions[i];
-            packed[i] = distribution == null ? null : distribution.packed();
+        DelayDistribution.@Nullable Packed[] packed = new DelayDistribution.Packed[pairs.length];
+        for (int pair = 0; pair < packed.length; pair++) {
+            DelayDistribution delays = pairs[pair];
+            packed[pair] = delays == null ? null : delays.packed();
         }
         return packed;
     }
@@ -84,9 +65,6 @@ public final class DelayStatistics implements NetworkObserver, Serializable {
     }
 
     private void enterWaiting() {
-        if (population == null) {
-            return;
-        }
         for (int at = 0; at < waitingWords; at += 3) {
             int pair = population.regionOf((int) (waiting[at] >>> Integer.SIZE)) * regions
                     + population.regionOf((int) waiting[at]);
@@ -97,11 +75,6 @@ public final class DelayStatistics implements NetworkObserver, Serializable {
             ofKnownKind((int) waiting[at + 1]).record(waiting[at + 2]);
         }
         waitingWords = 0;
-    }
-
-    private void writeObject(ObjectOutputStream out) throws IOException {
-        enterWaiting();
-        out.defaultWriteObject();
     }
 
     private DelayDistribution ofPair(int pair) {

@@ -16,6 +16,7 @@ import io.omerta.sim.network.region.NodePlacement;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.region.Region;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** What the statistics of delays know. */
@@ -105,15 +106,16 @@ final class DelayStatisticsTest {
     @Test
     void packedDelaysAreTheSameDelays() {
         DelayStatistics plain = of(5, 1_000, 250_000_000, 3_600_000_000_000L);
-        DelayStatistics packed = plain.packed();
-        assertEquals(plain.all().count(), packed.all().count());
-        assertEquals(plain.ofKind(0).meanNanos(), packed.ofKind(0).meanNanos());
+        DelayDistribution packed = Objects.requireNonNull(plain.packed()[1]).unpacked();
+        assertEquals(4, packed.count());
+        assertEquals(plain.ofKind(0).meanNanos(), packed.meanNanos());
         for (double p : new double[] {0, 0.25, 0.5, 0.75, 1}) {
-            assertEquals(
-                    plain.between(0, 1).quantileNanos(p), packed.between(0, 1).quantileNanos(p));
+            assertEquals(plain.between(0, 1).quantileNanos(p), packed.quantileNanos(p));
         }
-        packed.add(plain);
-        assertEquals(8, packed.all().count());
+        DelayDistribution pooled = of(7).all();
+        pooled.add(packed);
+        assertEquals(5, pooled.count());
+        assertEquals(packed.quantileNanos(1), pooled.quantileNanos(1));
     }
 
     @Test
