@@ -16,6 +16,10 @@ import java.util.TreeMap;
 public interface PeerKnowledge {
     Optional<PeerView> view(PeerId peer);
 
+    default boolean hasView(PeerId peer) {
+        return view(peer).isPresent();
+    }
+
     /** Micro-credits that a peer can spend, as far as known; at least 0. */
     OptionalLong balanceMicros(PeerId peer);
 

@@ -143,6 +143,12 @@ final class NodeSurroundings implements Surroundings {
         };
     }
 
+    /** Where there is a journal, the answer belongs into it. */
+    @Override
+    public boolean surelyKnows(PeerId peer) {
+        return turn.answers == Answers.UNKEPT && node.knowledge().hasView(peer);
+    }
+
     private Chain chain() {
         return node.chain().chain();
     }

@@ -22,6 +22,7 @@ final class TestSurroundings implements Surroundings {
     long nowMillis = 1_000;
     Value answer = Value.Absent.INSTANCE;
     boolean answers = true;
+    boolean surelyKnows;
     int randomBytesMissing;
 
     /** Arguments of all questions about chains, peers and natives so far. */
@@ -89,6 +90,11 @@ final class TestSurroundings implements Surroundings {
     @Override
     public Value call(NativeModel function, List<Value> arguments) {
         return answered(arguments);
+    }
+
+    @Override
+    public boolean surelyKnows(PeerId peer) {
+        return surelyKnows;
     }
 
     private Value answered(List<Value> arguments) {

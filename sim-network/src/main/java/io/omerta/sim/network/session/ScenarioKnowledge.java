@@ -34,6 +34,11 @@ final class ScenarioKnowledge implements PeerKnowledge {
         return views.computeIfAbsent(peer, this::firstView);
     }
 
+    @Override
+    public boolean hasView(PeerId peer) {
+        return population.known(peer).isPresent();
+    }
+
     private Optional<PeerView> firstView(PeerId peer) {
         return chain(peer)
                 .map(chain -> new PeerView(

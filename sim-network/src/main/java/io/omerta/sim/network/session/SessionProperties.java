@@ -19,6 +19,7 @@ import io.omerta.sim.network.session.check.SessionCheck;
 import io.omerta.sim.network.session.check.SettledOnce;
 import io.omerta.sim.network.session.check.StepsHold;
 import io.omerta.sim.network.session.check.TakenOnce;
+import io.omerta.sim.network.session.check.WitnessHoldings;
 import io.omerta.sim.network.workload.Recovery;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.stats.Observation;
@@ -75,16 +76,17 @@ final class SessionProperties {
             return;
         }
         SessionBounds bounds = new SessionBounds(spec.protocol().transactions());
+        WitnessHoldings holdings = new WitnessHoldings();
         List<SessionCheck> all = new ArrayList<>(List.of(
                 new Conservation(population::incomeMicros),
                 new SettledOnce(),
                 new OneResult(),
                 new AuthorizedLock(spec.protocol().escrow(), identities.hasher(), identities.verifier()),
-                new ReservationLimit(economy::incomeMicros, SessionPopulation.EPOCH_MILLIS),
+                new ReservationLimit(economy::incomeMicros, SessionPopulation.EPOCH_MILLIS, holdings),
                 new NoHonestCondemned(),
                 new StepsHold(),
                 new EndsInTime(bounds),
-                new EscrowFreed(bounds, SessionPopulation.EPOCH_MILLIS),
+                new EscrowFreed(bounds, SessionPopulation.EPOCH_MILLIS, holdings),
                 declared));
         if (spec.isOfWholePeers()) {
             all.add(accusations);

@@ -21,13 +21,18 @@ public final class EscrowFreed implements SessionCheck {
     private final Variable inSession = new Variable("in_session");
     private final SessionBounds bounds;
     private final long epochMillis;
-    private final WitnessHoldings holdings = new WitnessHoldings();
+    private final WitnessHoldings holdings;
     private final Map<Hash, Lock> locks = new LinkedHashMap<>();
     private final Set<Hash> begun = new LinkedHashSet<>();
     private final Findings findings = new Findings();
 
     /** @param epochMillis what clocks show at virtual time 0 */
     public EscrowFreed(SessionBounds bounds, long epochMillis) {
+        this(bounds, epochMillis, new WitnessHoldings());
+    }
+
+    public EscrowFreed(SessionBounds bounds, long epochMillis, WitnessHoldings holdings) {
+        this.holdings = holdings;
         this.bounds = bounds;
         this.epochMillis = epochMillis;
     }

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 public final class ReservationLimit implements SessionCheck {
     private final ToLongFunction<PeerId> incomes;
     private final long epochMillis;
-    private final WitnessHoldings holdings = new WitnessHoldings();
+    private final WitnessHoldings holdings;
     private final Findings findings = new Findings();
 
     /**
@@ -20,6 +20,11 @@ public final class ReservationLimit implements SessionCheck {
      * @param epochMillis what clocks show at virtual time 0
      */
     public ReservationLimit(ToLongFunction<PeerId> incomes, long epochMillis) {
+        this(incomes, epochMillis, new WitnessHoldings());
+    }
+
+    public ReservationLimit(ToLongFunction<PeerId> incomes, long epochMillis, WitnessHoldings holdings) {
+        this.holdings = holdings;
         this.incomes = incomes;
         this.epochMillis = epochMillis;
     }

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the chains of witnesses say that they hold of others' funds, and what they charged by settlements: an account of its
- * own, apart from the nodes'.
+ * own, apart from the nodes'. Several checks may share it: each shows it every block, and it takes each once.
  */
-final class WitnessHoldings {
+public final class WitnessHoldings {
     private record Name(int node, PeerId consumer) {}
 
     /**
@@ -37,7 +38,14 @@ final class WitnessHoldings {
     /** Sessions whose consumer's chain proves that a quorum has let go of the lock. */
     private final Set<Hash> released = new LinkedHashSet<>();
 
+    private @Nullable SignedBlock last;
+
+    @SuppressWarnings("ReferenceEquality")
     void observe(SignedBlock block) {
+        if (block == last) {
+            return;
+        }
+        last = block;
         Hash session = block.session();
         if (session != null && block.block().type().equals("BALANCE_RELEASE")) {
             released.add(session);
