@@ -48,7 +48,8 @@ class KnownPeerNodeTest {
         assertEquals(false, holds("READ(other, \"balance\") != null", execution));
         assertEquals(
                 List.of(Fault.Kind.NULL_VALUE),
-                Driver.faults(asked("READ(nobody, \"head_hash\") != null", execution).effects()));
+                Driver.faults(
+                        asked("READ(nobody, \"head_hash\") != null", execution).effects()));
     }
 
     @ParameterizedTest

@@ -1,12 +1,15 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.account.PeerKnowledge;
+import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainReference;
 import io.omerta.protocol.chain.ChainSegment;
 import io.omerta.protocol.chain.PeerView;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -14,13 +17,18 @@ import java.util.OptionalLong;
 
 /**
  * What every node has learnt of the others before the run: their chains as they were then, and nothing since. What is newer
- * a witness has to ask for.
+ * a witness has to ask for. A chain that is too long for a message is referred to; whoever is handed the reference has its blocks at
+ * once, where a whole peer would fetch them.
  */
 final class ScenarioKnowledge implements PeerKnowledge {
     private final SessionPopulation population;
     private final Map<PeerId, Optional<PeerView>> views = new LinkedHashMap<>();
 
-    ScenarioKnowledge(SessionPopulation population) {
+    private final CurrentKnowledge fetched;
+
+    /** @param fetched all chains as they are now */
+    ScenarioKnowledge(SessionPopulation population, CurrentKnowledge fetched) {
+        this.fetched = fetched;
         this.population = population;
     }
 
@@ -61,8 +69,20 @@ final class ScenarioKnowledge implements PeerKnowledge {
 
     @Override
     public Optional<ChainSegment> chainUpTo(PeerId owner, Hash head) {
-        return chain(owner)
-                .filter(chain -> chain.checkpoint().hash().equals(head))
-                .map(chain -> chain.page(chain.firstHeight(), chain.height()));
+        return chain(owner, head).map(chain -> chain.page(chain.firstHeight(), chain.height()));
+    }
+
+    @Override
+    public Optional<ChainReference> reference(PeerId owner, Hash head) {
+        return chain(owner, head).map(chain -> new ChainReference(chain.checkpoint()));
+    }
+
+    @Override
+    public Optional<List<Block>> referred(ChainReference reference, Hash upTo) {
+        return fetched.referred(reference, upTo);
+    }
+
+    private Optional<Chain> chain(PeerId owner, Hash head) {
+        return chain(owner).filter(chain -> chain.checkpoint().hash().equals(head));
     }
 }

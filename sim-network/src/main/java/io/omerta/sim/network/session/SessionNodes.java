@@ -49,7 +49,7 @@ final class SessionNodes implements MachineFactory {
     /** Of transaction 00; shared, because it keeps nothing of the node that calls. */
     private final NativeLibrary escrow;
 
-    private final @Nullable CurrentKnowledge current;
+    private final CurrentKnowledge chains;
 
     /** Null if nodes are told of each other by the scenario. */
     private final @Nullable WholePeers whole;
@@ -71,8 +71,8 @@ final class SessionNodes implements MachineFactory {
         this.transactions = protocol.transactions();
         this.programs = programs(protocol);
         this.watch = watch;
-        this.current = current;
-        this.knowledge = current == null ? new ScenarioKnowledge(population) : current;
+        this.chains = current == null ? new CurrentKnowledge(population) : current;
+        this.knowledge = current == null ? new ScenarioKnowledge(population, chains) : current;
         this.trust = current == null ? new AgeTrust() : economy.chainTrust();
         this.limits = current == null ? limits : limits.referring();
         this.escrow = EscrowNatives.library(
@@ -133,8 +133,8 @@ final class SessionNodes implements MachineFactory {
                         senses.apply(natives),
                         limits),
                 observer);
-        if (current != null && self.identity().equals(population.identity(self.node()))) {
-            current.runs(self.node(), host);
+        if (self.identity().equals(population.identity(self.node()))) {
+            chains.runs(self.node(), host);
         }
         return host;
     }
