@@ -14,6 +14,11 @@ public final class MoneyFrames {
         return Frame.Kind.MONEY.frame(StatementMessages.telling(nowMillis, statements));
     }
 
+    /** A message that tells nothing but the time. */
+    public static Parcel greeting(long nowMillis) {
+        return Frame.Kind.MONEY.frame(StatementMessages.greeting(nowMillis));
+    }
+
     /** Whether a message is about money: whoever sends such is a neighbour. */
     public static boolean isMoney(Parcel payload) {
         Frame frame = Frame.of(payload);

@@ -108,8 +108,7 @@ final class Spreading {
             return;
         }
         long untilChosen = draws.nextBelow(neighbours.size());
-        Parcel greeting = StatementMessage.CODEC.parcel(
-                new StatementMessage(nowMillis, List.of(), List.of(), List.of(), List.of(), List.of()));
+        Parcel greeting = StatementMessages.greeting(nowMillis);
         for (PeerId peer : neighbours.keySet()) {
             send.accept(peer, untilChosen-- == 0 ? StatementMessage.CODEC.parcel(comparison(nowMillis)) : greeting);
         }

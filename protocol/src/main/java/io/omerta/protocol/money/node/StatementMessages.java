@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Struct;
@@ -8,6 +9,12 @@ import java.util.List;
 /** Messages for neighbours by somebody who keeps no books: an attacker, or a test. */
 public final class StatementMessages {
     private StatementMessages() {}
+
+    /** Says that the sender is there, and nothing else. */
+    public static Parcel greeting(long nowMillis) {
+        return StatementMessage.CODEC.parcel(
+                new StatementMessage(nowMillis, List.of(), List.of(), List.of(), List.of(), List.of()));
+    }
 
     /** Tells statements to a neighbour that has not asked for them, true or not. */
     public static byte[] telling(long nowMillis, List<Struct> statements) {

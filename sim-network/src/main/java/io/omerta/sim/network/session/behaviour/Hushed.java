@@ -5,7 +5,6 @@ import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.peer.MoneyFrames;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Takes part in sessions, and tells its neighbours that it is there, but nothing of what it knows of others. */
@@ -32,7 +31,7 @@ final class Hushed implements Machine {
     /** Lets a message pass that is not about money, and sends an empty one in place of one that is. */
     static boolean passes(long nowNanos, int to, Parcel payload, Effects effects) {
         if (MoneyFrames.isMoney(payload)) {
-            effects.send(to, MoneyFrames.telling(TimeUnit.NANOSECONDS.toMillis(nowNanos), List.of()));
+            effects.send(to, MoneyFrames.greeting(TimeUnit.NANOSECONDS.toMillis(nowNanos)));
             return false;
         }
         return true;
