@@ -1,5 +1,6 @@
 package io.omerta.protocol.wire;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -107,12 +108,12 @@ public final class ValueList implements Value {
      *
      * @throws ClassCastException if one is something else
      */
-    @SuppressWarnings("unchecked") // each is looked at
     public <T extends Value> List<T> elements(Class<T> type) {
+        List<T> typed = new ArrayList<>(elements.length);
         for (Value element : elements) {
-            type.cast(element);
+            typed.add(type.cast(element));
         }
-        return (List<T>) List.of(elements);
+        return List.copyOf(typed);
     }
 
     @Override
