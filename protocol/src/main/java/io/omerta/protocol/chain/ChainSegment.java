@@ -8,7 +8,6 @@ import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -103,10 +102,6 @@ public record ChainSegment(List<Block> blocks) {
     private static ChainSegment read(List<Value> values) {
         ValueList list = (ValueList) values.get(0);
         requireCount(list.size());
-        List<Block> blocks = new ArrayList<>();
-        for (Value block : list.elements()) {
-            blocks.add(Block.CODEC.fromStruct(block));
-        }
-        return new ChainSegment(blocks);
+        return new ChainSegment(Block.CODEC.fromStructs(list));
     }
 }

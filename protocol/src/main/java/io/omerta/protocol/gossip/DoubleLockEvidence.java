@@ -11,7 +11,6 @@ import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -73,12 +72,8 @@ public record DoubleLockEvidence(PeerId consumer, GossipItem first, GossipItem s
     }
 
     private static DoubleLockEvidence read(List<Value> values) {
-        List<Value> blocks = ((ValueList) values.get(3)).elements();
-        GossipMessage.requireAtMost(ChainSegment.BLOCKS_MAX, blocks, "blocks between two locks");
-        List<Block> between = new ArrayList<>();
-        for (Value block : blocks) {
-            between.add(Block.CODEC.fromStruct(block));
-        }
+        List<Block> between =
+                GossipMessage.read(values.get(3), ChainSegment.BLOCKS_MAX, "blocks between two locks", Block.CODEC);
         return new DoubleLockEvidence(
                 (PeerId) values.get(0),
                 GossipItem.CODEC.fromStruct(values.get(1)),

@@ -10,6 +10,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -87,7 +88,7 @@ public record GossipItem(ItemType type, ByteString content, List<Endorsement> si
                 CODEC.type().shape(),
                 new Value.EnumMember(type.name()),
                 content,
-                GossipMessage.list(signatures, Endorsement.CODEC));
+                ValueList.of(signatures, Endorsement.CODEC::toStruct));
     }
 
     private static GossipItem read(List<Value> values) {

@@ -39,11 +39,6 @@ sealed interface GossipMessage permits Keepalive, Reconcile {
         }
     }
 
-    /** Records as a list. */
-    static <T> ValueList list(List<T> records, RecordCodec<T> codec) {
-        return ValueList.of(records, codec::toStruct);
-    }
-
     /**
      * The records of a list.
      *

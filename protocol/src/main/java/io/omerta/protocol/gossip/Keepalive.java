@@ -10,6 +10,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,7 @@ record Keepalive(PeerId sender, @Nullable SignedHeader head, long timeMillis, Li
                 sender,
                 head == null ? Value.Absent.INSTANCE : SignedHeader.CODEC.toStruct(head),
                 new Value.Timestamp(timeMillis),
-                GossipMessage.list(items, GossipItem.CODEC));
+                ValueList.of(items, GossipItem.CODEC::toStruct));
     }
 
     private static Keepalive read(List<Value> values) {

@@ -8,6 +8,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 
 /**
@@ -51,9 +52,9 @@ record Reconcile(List<Probe> probes, List<Mark> wanted, List<GossipItem> items) 
     private Struct toStruct() {
         return Struct.of(
                 CODEC.type().shape(),
-                GossipMessage.list(probes, Probe.CODEC),
+                ValueList.of(probes, Probe.CODEC::toStruct),
                 Probe.join(wanted),
-                GossipMessage.list(items, GossipItem.CODEC));
+                ValueList.of(items, GossipItem.CODEC::toStruct));
     }
 
     private static Reconcile read(List<Value> values) {

@@ -121,7 +121,7 @@ public final class Belief {
     }
 
     public boolean isExcluded(PeerId name) {
-        return !nothing.isEmpty() && nothing.contains(name);
+        return nothing.contains(name);
     }
 
     /** What a peer is believed for. */

@@ -53,7 +53,7 @@ final class MoneyPart {
     }
 
     void receive(PeerId from, Parcel payload, long nowMillis) {
-        if (!silent.isEmpty() && silent.remove(from) != null) {
+        if (silent.remove(from) != null) {
             observer.knowsVersion1Alone(from, false);
         }
         node.receive(from, payload, nowMillis);

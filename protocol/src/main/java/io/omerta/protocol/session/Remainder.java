@@ -107,10 +107,9 @@ record Remainder(long numbers, List<Appended> blocks, List<SessionKey> ended) {
     }
 
     private static Remainder read(List<Value> values) {
-        List<Appended> blocks = new ArrayList<>();
-        ((ValueList) values.get(1)).elements().forEach(block -> blocks.add(Appended.CODEC.fromStruct(block)));
-        List<SessionKey> ended = new ArrayList<>();
-        ((ValueList) values.get(2)).elements().forEach(key -> ended.add(KEY.fromStruct(key)));
-        return new Remainder(((Value.Int) values.get(0)).value(), blocks, ended);
+        return new Remainder(
+                ((Value.Int) values.get(0)).value(),
+                Appended.CODEC.fromStructs(values.get(1)),
+                KEY.fromStructs(values.get(2)));
     }
 }

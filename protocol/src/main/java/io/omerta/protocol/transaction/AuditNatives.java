@@ -180,10 +180,7 @@ public final class AuditNatives {
     }
 
     private Value refuted(NativeCall at, List<Value> arguments) {
-        List<StateStatement> statements = new ArrayList<>();
-        ((ValueList) arguments.get(2))
-                .elements()
-                .forEach(statement -> statements.add(StateStatement.CODEC.fromStruct(statement)));
+        List<StateStatement> statements = StateStatement.CODEC.fromStructs(arguments.get(2));
         return discrepancies(chain(arguments).refuted((PeerId) arguments.get(0), statements));
     }
 

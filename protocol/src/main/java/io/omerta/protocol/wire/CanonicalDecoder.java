@@ -303,15 +303,8 @@ public final class CanonicalDecoder {
         }
 
         private boolean startsWith(int at, byte[] bytes) {
-            if (bytes.length > input.length - at) {
-                return false;
-            }
-            // Names are short, and others differ early: the loop is over before Arrays.equals has checked its bounds.
-            int same = 0;
-            while (same < bytes.length && input[at + same] == bytes[same]) {
-                same++;
-            }
-            return same == bytes.length;
+            int to = at + bytes.length;
+            return to <= input.length && Arrays.equals(input, at, to, bytes, 0, bytes.length);
         }
 
         /**

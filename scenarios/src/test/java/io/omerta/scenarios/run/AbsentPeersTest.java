@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,11 +63,6 @@ class AbsentPeersTest {
                 "network.overlay={type: complete}",
                 "workload={type: sessions, session_duration: 20 min, metered: {lock_duration: 1 h}}"));
         all.addAll(List.of(changes));
-        Map<String, Double> seen = new TreeMap<>();
-        Runs.run(ScenarioLoader.load(Path.of("protocol", "laptops.yaml"), all))
-                .result()
-                .metrics()
-                .forEach(metric -> seen.put(metric.name(), metric.estimate().value()));
-        return seen;
+        return Runs.metrics(Runs.run(ScenarioLoader.load(Path.of("protocol", "laptops.yaml"), all)));
     }
 }

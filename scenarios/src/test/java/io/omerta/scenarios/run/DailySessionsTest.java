@@ -3,10 +3,7 @@ package io.omerta.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.sim.record.Metric;
-import io.omerta.sim.record.Outcome;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Forty nodes that live through twelve days, message by message and day by day. */
@@ -32,17 +29,7 @@ class DailySessionsTest {
               parameters: {MONITORING_CHECK_INTERVAL: 4 h, LIVENESS_CHECK_INTERVAL: 1 d, K_PAYMENT_PPM: 100000}
             """;
 
-    private final Map<String, Double> seen = new TreeMap<>();
-
-    DailySessionsTest() {
-        RunOutcome outcome = Runs.run(Runs.scenario(TWELVE_DAYS));
-        outcome.result()
-                .verdicts()
-                .forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
-        for (Metric metric : outcome.result().metrics()) {
-            seen.put(metric.name(), metric.estimate().value());
-        }
-    }
+    private final Map<String, Double> seen = Runs.metricsOfHeld(TWELVE_DAYS);
 
     private double of(String metric) {
         return seen.getOrDefault(metric, Double.NaN);

@@ -3,10 +3,7 @@ package io.omerta.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.sim.record.Outcome;
-import io.omerta.sim.record.RunResult;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** With given knowledge, a chain that is too long for a message is as good as a short one. */
@@ -24,13 +21,7 @@ class LongChainsTest {
             """;
 
     private static Map<String, Double> metrics(String workload) {
-        RunResult result =
-                Runs.run(Runs.scenario(TWELVE_NODES + workload.indent(2))).result();
-        result.verdicts().forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
-        Map<String, Double> seen = new TreeMap<>();
-        result.metrics()
-                .forEach(metric -> seen.put(metric.name(), metric.estimate().value()));
-        return seen;
+        return Runs.metricsOfHeld(TWELVE_NODES + workload.indent(2));
     }
 
     @Test

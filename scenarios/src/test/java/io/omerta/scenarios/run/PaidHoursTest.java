@@ -6,7 +6,6 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class PaidHoursTest {
@@ -14,11 +13,8 @@ class PaidHoursTest {
     @Test
     void hoursOfVersion2AreThoseThatWerePaidAtTheRateOfTheirLocks() {
         List<String> sixOfTenMinutes = List.of("replications=1", "workload.sessions=6", "workload.hourly_rate=4 cr");
-        Map<String, Double> seen = new TreeMap<>();
-        Runs.run(ScenarioLoader.load(Path.of("protocol", "happy-path.yaml"), sixOfTenMinutes))
-                .result()
-                .metrics()
-                .forEach(metric -> seen.put(metric.name(), metric.estimate().value()));
+        Map<String, Double> seen =
+                Runs.metrics(Runs.run(ScenarioLoader.load(Path.of("protocol", "happy-path.yaml"), sixOfTenMinutes)));
 
         assertEquals(1, seen.get("money.hours"), 0.1, "each may be paid a minute ahead");
         assertEquals(seen.get("money.paid"), 4 * seen.get("money.hours"), 0.01);

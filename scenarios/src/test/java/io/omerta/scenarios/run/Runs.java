@@ -1,13 +1,18 @@
 package io.omerta.scenarios.run;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.sim.record.Outcome;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Small scenarios and what it takes to run them. */
 final class Runs {
@@ -32,6 +37,24 @@ final class Runs {
 
     static Scenario scenario(String text, String... overrides) {
         return ScenarioLoader.loadText("small.yaml", text, Path.of(""), List.of(overrides));
+    }
+
+    /** The estimates of a run by their names. */
+    static Map<String, Double> metrics(RunOutcome outcome) {
+        Map<String, Double> seen = new TreeMap<>();
+        outcome.result()
+                .metrics()
+                .forEach(metric -> seen.put(metric.name(), metric.estimate().value()));
+        return seen;
+    }
+
+    /** The estimates of a scenario in which everything must hold. */
+    static Map<String, Double> metricsOfHeld(String text) {
+        RunOutcome outcome = run(scenario(text));
+        outcome.result()
+                .verdicts()
+                .forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
+        return metrics(outcome);
     }
 
     static RunOutcome run(Scenario scenario) {

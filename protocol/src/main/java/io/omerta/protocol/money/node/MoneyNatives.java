@@ -224,11 +224,7 @@ public final class MoneyNatives {
 
     private Value convicted(Hash lock, ValueList totals) {
         Held on = node.held(lock);
-        return ValueList.of(on == null ? List.of() : evidence.convict(on.lock, structs(totals)));
-    }
-
-    private static List<Struct> structs(ValueList values) {
-        return values.elements(Struct.class);
+        return ValueList.of(on == null ? List.of() : evidence.convict(on.lock, totals.elements(Struct.class)));
     }
 
     private boolean hearHeld(ValueList locks, ValueList closings, ValueList totals) {
@@ -238,7 +234,7 @@ public final class MoneyNatives {
                 isAny |= node.hearAsked((Struct) statement) != Hearing.Result.REFUSED;
             }
         }
-        for (Struct total : structs(totals)) {
+        for (Struct total : totals.elements(Struct.class)) {
             Held on = node.held(StatementReader.lockOf(total));
             isAny |= on != null && !evidence.convict(on.lock, List.of(total)).isEmpty();
         }
@@ -349,7 +345,7 @@ public final class MoneyNatives {
         if (node.belief().believedMicros(witness, node.nowSeconds()) > 0) {
             Map<Hash, Word> said = new LinkedHashMap<>();
             Set<Hash> sure = new LinkedHashSet<>();
-            for (Struct word : structs(words)) {
+            for (Struct word : words.elements(Struct.class)) {
                 Hash lock = (Hash) word.get(0);
                 said.put(lock, new Word(number(word.get(1)), number(word.get(2))));
                 if (word.get(3) instanceof Value.Bool counts) {
@@ -359,7 +355,7 @@ public final class MoneyNatives {
             }
             said.forEach((lock, word) -> node.words().hear(witness, lock, word));
             Map<PeerId, ToldBalances.Balance> told = new LinkedHashMap<>();
-            for (Struct balance : structs(balances)) {
+            for (Struct balance : balances.elements(Struct.class)) {
                 told.put(
                         (PeerId) balance.get(0),
                         new ToldBalances.Balance((Hash) balance.get(1), number(balance.get(2))));

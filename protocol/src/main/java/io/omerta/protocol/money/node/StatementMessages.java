@@ -6,7 +6,7 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Struct;
 import java.util.List;
 
-/** Messages for neighbours by somebody who keeps no books: an attacker, or a test. */
+/** Messages for neighbours that take no books to make: an attacker or a test can send them too. */
 public final class StatementMessages {
     private StatementMessages() {}
 

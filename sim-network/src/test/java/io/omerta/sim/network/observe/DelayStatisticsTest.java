@@ -112,9 +112,9 @@ final class DelayStatisticsTest {
         for (double p : new double[] {0, 0.25, 0.5, 0.75, 1}) {
             assertEquals(plain.between(0, 1).quantileNanos(p), packed.quantileNanos(p));
         }
-        DelayDistribution pooled = of(7).all();
+        DelayDistribution pooled = plain.all();
         pooled.add(packed);
-        assertEquals(5, pooled.count());
+        assertEquals(8, pooled.count());
         assertEquals(packed.quantileNanos(1), pooled.quantileNanos(1));
     }
 
