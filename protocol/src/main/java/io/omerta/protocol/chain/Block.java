@@ -109,6 +109,18 @@ public record Block(PeerId owner, long height, Hash previous, long timeMillis, S
         }
     }
 
+    /** Appends what {@link #CODEC} encodes, without a copy of the body. */
+    void appendTo(CanonicalEncoder encoder) {
+        StructShape shape = CODEC.type().shape();
+        encoder.beginStruct(shape);
+        encoder.beginField(shape, 0).append(owner);
+        encoder.beginField(shape, 1).append(new Value.Int(height));
+        encoder.beginField(shape, 2).append(previous);
+        encoder.beginField(shape, 3).append(new Value.Timestamp(timeMillis));
+        encoder.beginField(shape, 4).beginBytes(body.encodedBytes()).append(body);
+        encoder.beginField(shape, 5).append(signature);
+    }
+
     private Struct toStruct() {
         return Struct.of(
                 CODEC.type().shape(),

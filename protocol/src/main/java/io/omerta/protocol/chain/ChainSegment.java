@@ -74,7 +74,7 @@ public record ChainSegment(List<Block> blocks) {
         }
         CanonicalEncoder encoder = new CanonicalEncoder(bytes);
         for (Block block : more) {
-            encoder.append(Block.CODEC.toStruct(block));
+            block.appendTo(encoder);
         }
         return earlier.spliced(beginning(earlierBlocks).length, beginning(blocks.size()), encoder.buffer());
     }

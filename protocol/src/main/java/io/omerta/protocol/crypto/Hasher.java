@@ -22,6 +22,11 @@ public interface Hasher {
         return hash(domain, Struct.ofFirst(shape, values));
     }
 
+    /** The hash of {@link Struct#beginning}. */
+    default Hash hashBeginning(HashDomain domain, Struct struct, StructShape shorter) {
+        return hash(domain, struct.beginning(shorter));
+    }
+
     /** The hash of the byte string that lies between two places of an array. */
     default Hash hash(HashDomain domain, byte[] bytes, int from, int to) {
         return hash(domain, ByteString.ofOwned(Arrays.copyOfRange(bytes, from, to)));

@@ -6,6 +6,7 @@ import io.omerta.protocol.wire.Signature;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signs by SipHash-2-4 of 128 bits (Aumasson and Bernstein, 2012) under a secret. The first quarter of a signature is that,
@@ -35,6 +36,11 @@ final class KeyedSigner implements Signer {
 
     @Override
     public Signature sign(Hash hash) {
+        return sign(hash, null);
+    }
+
+    /** @param claimed is the result if it is equal to it */
+    private Signature sign(Hash hash, @Nullable Signature claimed) {
         long v0 = key0 ^ 0x736f6d6570736575L;
         long v1 = key1 ^ 0x646f72616e646f6dL ^ 0xee;
         long v2 = key0 ^ 0x6c7967656e657261L;
@@ -65,16 +71,19 @@ final class KeyedSigner implements Signer {
             }
             v0 ^= word;
         }
-        return stretched(first, v0 ^ v1 ^ v2 ^ v3);
+        return stretched(first, v0 ^ v1 ^ v2 ^ v3, claimed);
     }
 
-    private static Signature stretched(long w0, long w1) {
+    private static Signature stretched(long w0, long w1, @Nullable Signature claimed) {
         long w2 = even(w0, w1);
         long w3 = odd(w1, w2);
         long w4 = even(w2, w3);
         long w5 = odd(w3, w4);
         long w6 = even(w4, w5);
-        return new Signature(w0, w1, w2, w3, w4, w5, w6, odd(w5, w6));
+        long w7 = odd(w5, w6);
+        return claimed != null && claimed.hasWords(w0, w1, w2, w3, w4, w5, w6, w7)
+                ? claimed
+                : new Signature(w0, w1, w2, w3, w4, w5, w6, w7);
     }
 
     private static long even(long beforeLast, long last) {
@@ -87,7 +96,7 @@ final class KeyedSigner implements Signer {
 
     /** Whether it is what {@link #sign} gives. */
     boolean isSigned(Hash hash, Signature claimed) {
-        return sign(hash).equals(claimed);
+        return sign(hash, claimed).equals(claimed);
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.omerta.protocol.crypto;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.ValueList;
-import java.nio.ByteBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.List;
  * of a Fisher-Yates shuffle.
  */
 public final class SeededSampling {
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final int WORDS_PER_BLOCK = Hash.BYTES / Long.BYTES;
 
     private final MessageDigest digest = Sha256Hasher.newDigest();
@@ -70,10 +73,10 @@ public final class SeededSampling {
     private long nextWord() {
         int inBlock = (int) (drawn % WORDS_PER_BLOCK);
         if (inBlock == 0) {
-            ByteBuffer.wrap(input).putLong(Hash.BYTES, drawn / WORDS_PER_BLOCK);
+            LONG.set(input, Hash.BYTES, drawn / WORDS_PER_BLOCK);
             block = digest.digest(input);
         }
         drawn++;
-        return ByteBuffer.wrap(block).getLong(inBlock * Long.BYTES);
+        return (long) LONG.get(block, inBlock * Long.BYTES);
     }
 }

@@ -1,6 +1,7 @@
 package io.omerta.protocol.crypto;
 
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.StructuralHash;
 import io.omerta.protocol.wire.Value;
@@ -31,6 +32,12 @@ public final class SimulatedHasher implements Hasher {
     @Override
     public Hash hash(HashDomain domain, StructShape shape, Value[] values) {
         hash.clear().add(domain.structuralHash()).addStruct(shape, values);
+        return result();
+    }
+
+    @Override
+    public Hash hashBeginning(HashDomain domain, Struct struct, StructShape shorter) {
+        hash.clear().add(domain.structuralHash()).addBeginning(struct, shorter);
         return result();
     }
 

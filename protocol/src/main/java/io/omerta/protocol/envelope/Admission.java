@@ -106,9 +106,14 @@ public final class Admission {
 
     /** Judges an envelope from anybody, like {@link #admit(PeerId, Hash, ReplayWindow, byte[])}. */
     public Verdict admit(PeerId self, Hash session, ReplayWindow window, Mail mail) {
-        return mail instanceof SealedMessage sealed
-                ? take(self, session, window, sealed)
-                : read(self, session, window, (Envelope) mail);
+        if (!(mail instanceof SealedMessage sealed)) {
+            return read(self, session, window, (Envelope) mail);
+        }
+        if (!isMadeByTheSame(sealed)) {
+            return admit(self, session, window, sealed.bytes());
+        }
+        Refusal refusal = take(self, session, window, sealed);
+        return refusal == null ? new Verdict.Admitted(sealed.asInput()) : new Verdict.Refused(refusal);
     }
 
     private Verdict read(PeerId self, Hash session, ReplayWindow window, Envelope envelope) {
@@ -140,7 +145,10 @@ public final class Admission {
             known.remember(header.bodyHash(), message.number, header.sender(), read);
             body = read;
         }
-        return admitted(message, header.sender(), header.sequence(), session, body, window);
+        Refusal refusal = note(message, header.sender(), header.sequence(), session, body, window);
+        return refusal == null
+                ? new Verdict.Admitted(new MachineInput.Received(header.sender(), message.model, body))
+                : new Verdict.Refused(refusal);
     }
 
     /**
@@ -156,40 +164,42 @@ public final class Admission {
         }
     }
 
-    /** Gives the verdict that the bytes of a message would get; they are read only if another protocol has made it. */
-    private Verdict take(PeerId self, Hash session, ReplayWindow window, SealedMessage sealed) {
-        int number = machine.messageNumber(sealed.form.message);
-        if (number < 0 || !sealed.form.transaction.equals(transaction)) {
-            return admit(self, session, window, sealed.bytes());
-        }
-        Incoming message = byNumber[number];
+    /** Whether a message was made by the very protocol that it is to be admitted to, so that its bytes need not be read. */
+    public boolean isMadeByTheSame(SealedMessage sealed) {
+        return machine.messageNumber(sealed.form.message) >= 0 && sealed.form.transaction.equals(transaction);
+    }
+
+    /**
+     * Why the bytes of a message would be refused; null if it is admitted, and noted in the window.
+     *
+     * @param sealed {@link #isMadeByTheSame made by the same protocol}
+     */
+    public @Nullable Refusal take(PeerId self, Hash session, ReplayWindow window, SealedMessage sealed) {
+        Incoming message = byNumber[machine.messageNumber(sealed.form.message)];
         PeerId sender = sealed.sender();
         Refusal refusal = sealed.session.equals(session)
                 ? recipient(message, sealed.form.recipientRole, sealed.recipient, self)
                 : Refusal.WRONG_SESSION;
-        if (refusal == null && message.codec.check(sealed.body()) != null) {
-            refusal =
-                    Objects.requireNonNullElse(window.refusal(sender, number, sealed.sequence), Refusal.MISTYPED_BODY);
+        if (refusal != null) {
+            return refusal;
         }
-        return refusal == null
-                ? admitted(message, sender, sealed.sequence, session, sealed.body(), window)
-                : new Verdict.Refused(refusal);
+        return message.codec.check(sealed.body()) == null
+                ? note(message, sender, sealed.sequence, session, sealed.body(), window)
+                : Objects.requireNonNullElse(
+                        window.refusal(sender, message.number, sealed.sequence), Refusal.MISTYPED_BODY);
     }
 
     private boolean isSigned(Incoming message, PeerId sender, Struct body) {
         return message.signed == null || message.signed.isSignedBy(sender, body, hasher, verifier);
     }
 
-    private static Verdict admitted(
+    private static @Nullable Refusal note(
             Incoming message, PeerId sender, long sequence, Hash session, Struct body, ReplayWindow window) {
         if (message.session >= 0 && !session.equals(body.get(message.session))) {
-            return new Verdict.Refused(Objects.requireNonNullElse(
-                    window.refusal(sender, message.number, sequence), Refusal.BODY_OF_ANOTHER_SESSION));
+            return Objects.requireNonNullElse(
+                    window.refusal(sender, message.number, sequence), Refusal.BODY_OF_ANOTHER_SESSION);
         }
-        Refusal seen = window.add(sender, message.number, sequence);
-        return seen == null
-                ? new Verdict.Admitted(new MachineInput.Received(sender, message.model, body))
-                : new Verdict.Refused(seen);
+        return window.add(sender, message.number, sequence);
     }
 
     /** What is wrong with where the message comes from and goes to, or null. */

@@ -3,6 +3,7 @@ package io.omerta.protocol.envelope;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.MachineEffect;
+import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
@@ -77,6 +78,11 @@ public final class SealedMessage implements Parcel, Mail {
     @Override
     public PeerId sender() {
         return sender;
+    }
+
+    /** What it is to a machine, once it is admitted. */
+    public MachineInput.Received asInput() {
+        return new MachineInput.Received(sender, form.message, body);
     }
 
     public Struct body() {

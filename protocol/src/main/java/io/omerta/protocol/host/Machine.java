@@ -15,4 +15,9 @@ public interface Machine {
      * @param effects receives what the host is to do, in order; must not be kept beyond the call
      */
     void on(long nowNanos, Input input, Effects effects);
+
+    /** The same for {@link Input.MessageReceived}, which a machine that takes millions need not make. */
+    default void onMessage(long nowNanos, int from, Parcel message, Effects effects) {
+        on(nowNanos, new Input.MessageReceived(from, message), effects);
+    }
 }

@@ -48,11 +48,12 @@ record BuiltinCode(BuiltinNode call, Code code) {
     }
 
     void value() {
-        if (number()) {
+        if (call.builtin != Builtin.NOW && number()) {
             NumberNode.writeBoxing(code, call.type);
             return;
         }
         switch (call.builtin) {
+            case NOW -> code.constant(call).frame().call(HostBuiltins.class, "now");
             case LOAD -> code.value(call.argument(0));
             case CONTAINS -> code.list(call.argument(0))
                     .present(call.argument(1))

@@ -66,37 +66,23 @@ final class Collect {
         if (gathered.size() < needed) {
             return false;
         }
-        boolean[] voted = new boolean[peers.size()];
-        Value[] opinions = new Value[peers.size()];
-        int[] counts = new int[peers.size()];
-        long largest = 0;
+        VoteCount count = frame.votes;
+        count.begin(peers.size());
         for (int i = 0; i < gathered.size(); i++) {
             Struct vote = (Struct) gathered.get(i);
             Value voter = vote.get(voterField);
             int member = peers.indexOf(voter);
-            if (member >= 0 && !voted[member]) {
-                voted[member] = true;
-                int group = agreement == null ? 0 : group(opinions, agreed(agreement, frame, (PeerId) voter, vote));
-                largest = Math.max(largest, ++counts[group]);
+            if (member >= 0 && count.isFirstOf(member)) {
+                count.add(agreement == null ? Value.Absent.INSTANCE : agreed(agreement, frame, (PeerId) voter, vote));
             }
         }
-        return largest >= needed;
+        return count.largest() >= needed;
     }
 
     private static Value agreed(Expression agreement, Frame frame, PeerId voter, Struct vote) {
         frame.locals[0] = vote;
         frame.sender = voter;
         return agreement.value(frame);
-    }
-
-    /** The place of an opinion among those so far; a new one takes the first that is free. */
-    private static int group(Value[] opinions, Value opinion) {
-        int group = 0;
-        while (opinions[group] != null && !Value.areEqual(opinions[group], opinion)) {
-            group++;
-        }
-        opinions[group] = opinion;
-        return group;
     }
 
     private static ValueList list(Frame frame, int slot) {

@@ -3,7 +3,6 @@ package io.omerta.protocol.machine;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.language.model.StateModel;
-import io.omerta.protocol.language.model.VariableModel;
 import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Equal configurations have equal fingerprints, however they came about. A fingerprint is computed when it is first
  * asked for, from that of an earlier configuration and the variables that differ. Not for use by several threads at once.
  */
-public final class Configuration {
+public final class Configuration implements MachineView {
     /**
      * A message that waits for a later state.
      *
@@ -82,33 +81,29 @@ public final class Configuration {
         }
     }
 
+    @Override
     public ActorModel actor() {
         return actor;
     }
 
+    @Override
     public StateModel state() {
         return stateModel;
     }
 
-    /** Place of the state among those of the actor. */
+    @Override
     public int stateNumber() {
         return state;
     }
 
-    /** The value of a variable, {@link Value.Absent} for {@code null}. */
+    @Override
     public Value variable(int slot) {
         return store[slot];
     }
 
-    /** The value of a variable by its name, absent if it has none or there is no such variable. */
-    public Value variable(String name) {
-        List<VariableModel> variables = actor.variables();
-        for (int slot = 0; slot < variables.size(); slot++) {
-            if (variables.get(slot).name().equals(name)) {
-                return store[slot];
-            }
-        }
-        return Value.Absent.INSTANCE;
+    @Override
+    public Configuration configuration() {
+        return this;
     }
 
     /** The variables in order of slots, unmodifiable; {@link Value.Absent} for {@code null}. */
@@ -142,6 +137,11 @@ public final class Configuration {
             fingerprint = computeFingerprint();
         }
         return fingerprint;
+    }
+
+    /** Whether the fingerprint of a later configuration would gain from this one. */
+    boolean knowsHashes() {
+        return hashes != null;
     }
 
     private Fingerprint computeFingerprint() {

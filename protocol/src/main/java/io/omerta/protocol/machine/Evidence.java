@@ -9,6 +9,8 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Value;
 import java.util.List;
 
@@ -37,6 +39,11 @@ record Evidence(Hasher hasher, Verifier verifier) implements Surroundings {
     @Override
     public Hash hash(HashDomain domain, Value value) {
         return hasher.hash(domain, value);
+    }
+
+    @Override
+    public Hash hashBeginning(HashDomain domain, Struct struct, StructShape shorter) {
+        return hasher.hashBeginning(domain, struct, shorter);
     }
 
     @Override

@@ -60,10 +60,7 @@ final class EvidenceBuiltins {
 
         Value of(Node at, Frame frame, Value body, Value signer) {
             try {
-                return TruthNode.boxed(frame.surroundings.verify(
-                        (PeerId) signer,
-                        frame.surroundings.hash(SignedBody.DOMAIN, signed.content((Struct) body)),
-                        signed.signature((Struct) body)));
+                return TruthNode.boxed(signed.isSignedBy((PeerId) signer, (Struct) body, frame.surroundings));
             } catch (UnanswerableException refusal) {
                 throw AnswerType.unanswerable(at, refusal);
             }

@@ -7,11 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the evaluation of one step reads and, in its locals and its copy of the store, writes. */
+/** What the evaluation of one step reads and, in its locals and the store, writes. */
 final class Frame {
     /** Units of work that one macro-step may take. */
     static final int WORK_MAX = 1_000_000;
 
+    private static final Value.Timestamp EPOCH = new Value.Timestamp(0);
     private static final MachineEffect[] NO_EFFECTS = {};
 
     final Execution execution;
@@ -26,10 +27,8 @@ final class Frame {
     private List<Value> instances;
 
     Value[] locals;
-    private Value[] store;
-
-    /** Whether the store is this step's own copy, and may be written to. */
-    private boolean owned;
+    final Store store;
+    final VoteCount votes = new VoteCount();
 
     @Nullable
     PeerId sender;
@@ -41,6 +40,16 @@ final class Frame {
     private int effectCount;
     private int work;
     private long nowMillis = -1;
+    private Value.Timestamp lastTime = EPOCH;
+
+    /** For the steps of machines, each of which {@link #begin(Surroundings, RunningMachine) begins}. */
+    @SuppressWarnings("NullAway.Init")
+    Frame(Execution execution) {
+        this.execution = execution;
+        this.store = new Store(new Value[0]);
+        this.locals = store.values;
+        this.instances = List.of();
+    }
 
     Frame(Surroundings surroundings, Value[] store, Value[] locals, List<Value> instances) {
         this(Execution.INTERPRETED, surroundings, store, locals, instances);
@@ -49,21 +58,21 @@ final class Frame {
     Frame(Execution execution, Surroundings surroundings, Value[] store, Value[] locals, List<Value> instances) {
         this.execution = execution;
         this.surroundings = surroundings;
-        this.store = store;
+        this.store = new Store(store);
         this.locals = locals;
         this.instances = instances;
     }
 
     /** Another step begins. */
-    void begin(Surroundings around, Configuration from, int localsNeeded) {
+    void begin(Surroundings around, RunningMachine machine) {
         surroundings = around;
-        restore(from.store);
-        expired = from.expired;
+        store.begin(machine.store, machine.sharesStore);
+        expired = machine.expired;
         sender = null;
         nowMillis = -1;
         effectCount = 0;
-        if (locals.length < localsNeeded) {
-            locals = new Value[localsNeeded];
+        if (locals.length < machine.spec.locals) {
+            locals = new Value[machine.spec.locals];
         }
     }
 
@@ -81,6 +90,10 @@ final class Frame {
             effects = Arrays.copyOf(effects, Math.max(8, 2 * effectCount));
         }
         effects[effectCount++] = effect;
+    }
+
+    MachineEffect effect(int place) {
+        return effects[place];
     }
 
     int effectCount() {
@@ -107,31 +120,11 @@ final class Frame {
     }
 
     Value variable(int slot) {
-        return store[slot];
+        return store.values[slot];
     }
 
-    @SuppressWarnings("ReferenceEquality") // it spares a copy of the store
     void assign(int slot, Value value) {
-        if (store[slot] == value) {
-            return;
-        }
-        if (!owned) {
-            store = store.clone();
-            owned = true;
-        }
-        store[slot] = value;
-    }
-
-    /** The store as it is now. It is never written to again. */
-    Value[] store() {
-        owned = false;
-        return store;
-    }
-
-    /** Back to a store as it was before. */
-    void restore(Value[] before) {
-        store = before;
-        owned = false;
+        store.assign(slot, value);
     }
 
     Value instances(int actor) {
@@ -143,6 +136,14 @@ final class Frame {
             nowMillis = surroundings.nowMillis();
         }
         return nowMillis;
+    }
+
+    /** A time as a value; the same object as the last if it is equal. */
+    Value time(long millis) {
+        if (lastTime.millis() != millis) {
+            lastTime = new Value.Timestamp(millis);
+        }
+        return lastTime;
     }
 
     /** A macro-step begins: its work is counted from 0. */

@@ -15,7 +15,7 @@ final class HostBuiltins {
     private HostBuiltins() {}
 
     static Value now(BuiltinNode call, Frame frame) {
-        return new Value.Timestamp(nowMillis(call, frame));
+        return frame.time(nowMillis(call, frame));
     }
 
     static long nowMillis(Node call, Frame frame) {

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Instance {
     private final PeerId peer;
-    private final Configuration configuration;
+    private final MachineView machine;
     private @Nullable Struct view;
     private int @Nullable [] inView;
 
-    public Instance(PeerId peer, Configuration configuration) {
+    public Instance(PeerId peer, MachineView machine) {
         this.peer = peer;
-        this.configuration = configuration;
+        this.machine = machine;
     }
 
     public PeerId peer() {
@@ -24,19 +24,19 @@ public final class Instance {
     }
 
     public Configuration configuration() {
-        return configuration;
+        return machine.configuration();
     }
 
     /**
      * The view that properties have of it.
      *
-     * @param machine its own
+     * @param spec its own
      * @param visible the variables in it, null for all; the others seem to be {@code null}
      * @param at what a view that is too large for a value is a fault of
      */
-    Struct view(MachineSpec machine, int @Nullable [] visible, Node at) {
+    Struct view(MachineSpec spec, int @Nullable [] visible, Node at) {
         if (view == null || inView != visible) {
-            view = machine.view(peer, configuration, visible, at);
+            view = spec.view(peer, machine, visible, at);
             inView = visible;
         }
         return view;

@@ -141,6 +141,9 @@ final class ListBuiltins {
     /** First occurrences, in order. Equality is found by order, because peers could choose hash codes that collide. */
     static ValueList firsts(ValueList list) {
         Set<Value> seen = list.size() <= FEW ? null : new TreeSet<>();
+        if (seen == null && areDistinct(list)) {
+            return list;
+        }
         Value[] kept = new Value[list.size()];
         int count = 0;
         for (int i = 0; i < list.size(); i++) {
@@ -150,6 +153,15 @@ final class ListBuiltins {
             }
         }
         return part(list, kept, count);
+    }
+
+    private static boolean areDistinct(ValueList few) {
+        for (int i = 1; i < few.size(); i++) {
+            if (few.indexOf(few.get(i)) != i) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static Value take(BuiltinNode call, Frame frame) {

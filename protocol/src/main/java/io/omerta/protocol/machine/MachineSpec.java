@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class MachineSpec {
     private final ActorModel model;
     private final RecordModel view;
-    private final List<Trigger> triggers;
+    private final Trigger[] triggers;
     private final MessageModel[] messages;
 
     /** Numbers of messages, each at the first free place from that of its name on; -1 where there is none. */
@@ -40,7 +40,7 @@ public final class MachineSpec {
         this.view = model.view();
         this.states = states;
         this.timers = timers;
-        this.triggers = List.copyOf(triggers);
+        this.triggers = triggers.toArray(Trigger[]::new);
         this.locals = locals;
         this.messages = messages.toArray(MessageModel[]::new);
         this.messageNumbers = new int[4 * Integer.highestOneBit(messages.size() + 1)];
@@ -88,16 +88,15 @@ public final class MachineSpec {
      *
      * @param at what a view that is too large for a value is a fault of
      */
-    Struct view(PeerId peer, Configuration configuration, int @Nullable [] visible, Node at) {
-        Value[] fields = new Value[2 + configuration.store.length];
-        fields[0] = states[configuration.state].name;
+    Struct view(PeerId peer, MachineView machine, int @Nullable [] visible, Node at) {
+        int variables = initial.store.length;
+        Value[] fields = new Value[2 + variables];
+        fields[0] = states[machine.stateNumber()].name;
         fields[1] = peer;
-        System.arraycopy(
-                visible == null ? configuration.store : initial.store, 0, fields, 2, configuration.store.length);
-        if (visible != null) {
-            for (int slot : visible) {
-                fields[2 + slot] = configuration.store[slot];
-            }
+        System.arraycopy(initial.store, 0, fields, 2, variables);
+        for (int i = 0; i < (visible == null ? variables : visible.length); i++) {
+            int slot = visible == null ? i : visible[i];
+            fields[2 + slot] = machine.variable(slot);
         }
         return CompositeNode.struct(at, view.shape(), fields);
     }

@@ -13,6 +13,7 @@ public final class PropertyEvaluator {
     private static final int RESULTS_MAX = 1024;
 
     private final Frame frame;
+    private final RoleViews views = new RoleViews();
 
     /** Hasher and verifier are those that the machines use. The interpreter remembers no result. */
     public PropertyEvaluator(Hasher hasher, Verifier verifier, Execution execution) {
@@ -27,6 +28,6 @@ public final class PropertyEvaluator {
      */
     public PropertySpec.Verdict evaluate(
             PropertySpec property, Map<String, List<Instance>> instances, int @Nullable [][] visible) {
-        return property.evaluate(frame, instances, visible);
+        return property.evaluate(frame, views, instances, visible);
     }
 }

@@ -5,7 +5,6 @@ import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.language.model.ParameterModel;
 import io.omerta.protocol.language.model.PropertyModel;
 import io.omerta.protocol.wire.Value;
-import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -68,11 +67,14 @@ public final class PropertySpec {
     public Verdict evaluate(Map<String, List<Instance>> instances, Hasher hasher, Verifier verifier) {
         Value[] none = {};
         return evaluate(
-                new Frame(Execution.ADAPTIVE, new Evidence(hasher, verifier), none, none, List.of()), instances, null);
+                new Frame(Execution.ADAPTIVE, new Evidence(hasher, verifier), none, none, List.of()),
+                new RoleViews(),
+                instances,
+                null);
     }
 
-    Verdict evaluate(Frame frame, Map<String, List<Instance>> instances, int @Nullable [][] visible) {
-        frame.begin(new Views(instances, visible), model.locals());
+    Verdict evaluate(Frame frame, RoleViews views, Map<String, List<Instance>> instances, int @Nullable [][] visible) {
+        frame.begin(views.of(machines, condition.node, instances, visible), model.locals());
         try {
             return condition.truth(frame) ? HOLDS : VIOLATED;
         } catch (EvaluationFault evaluation) {
@@ -84,38 +86,5 @@ public final class PropertySpec {
 
     private Verdict undefined(Fault.Kind kind, RuntimeException cause) {
         return new Verdict.Undefined(new Fault(kind, model.span(), String.valueOf(cause.getMessage())));
-    }
-
-    /** The instances of each role as a value, made when the property asks for that role. */
-    private final class Views extends AbstractList<Value> {
-        private final Map<String, List<Instance>> instances;
-        private final int @Nullable [][] visible;
-        private final @Nullable Value[] made = new Value[machines.size()];
-
-        Views(Map<String, List<Instance>> instances, int @Nullable [][] visible) {
-            this.instances = instances;
-            this.visible = visible;
-        }
-
-        @Override
-        public Value get(int role) {
-            Value list = made[role];
-            if (list == null) {
-                MachineSpec machine = machines.get(role);
-                List<Instance> ofRole = instances.getOrDefault(machine.model().name(), List.of());
-                Value[] views = new Value[ofRole.size()];
-                for (int i = 0; i < views.length; i++) {
-                    views[i] = ofRole.get(i).view(machine, visible == null ? null : visible[role], condition.node);
-                }
-                list = CompositeNode.list(condition.node, views);
-                made[role] = list;
-            }
-            return list;
-        }
-
-        @Override
-        public int size() {
-            return made.length;
-        }
     }
 }

@@ -23,6 +23,16 @@ public final class Referee {
         return outcome;
     }
 
+    /** The same in place, see {@link Stepper#step(RunningMachine, MachineInput, Surroundings)}. */
+    public TakenStep step(RunningMachine machine, MachineInput input, Surroundings surroundings) {
+        // A copy, so that the player writes into the machine's own variables as it does when nobody compares.
+        Configuration from = machine.copy();
+        RecordingSurroundings recording = new RecordingSurroundings(surroundings);
+        TakenStep step = player.step(machine, input, recording);
+        judge(machine.spec, from, input, recording.exchanges(), new Outcome(machine.copy(), step.effects()));
+        return step;
+    }
+
     void judge(MachineSpec machine, Configuration from, MachineInput input, List<Exchange> asked, Outcome outcome) {
         ReplayedSurroundings replay = new ReplayedSurroundings(asked);
         try {

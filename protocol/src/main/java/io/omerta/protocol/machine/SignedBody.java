@@ -42,14 +42,15 @@ public final class SignedBody {
 
     /** Whether a payload of the message's type has the signature of a peer. */
     public boolean isSignedBy(PeerId signer, Struct body, Hasher hasher, Verifier verifier) {
-        return verifier.verify(signer, hasher.hash(DOMAIN, content(body)), signature(body));
+        return verifier.verify(signer, hasher.hashBeginning(DOMAIN, body, unsigned), signature(body));
     }
 
-    Struct content(Struct body) {
-        return body.beginning(unsigned);
+    /** The same, asked of the surroundings of a machine. */
+    boolean isSignedBy(PeerId signer, Struct body, Surroundings asked) {
+        return asked.verify(signer, asked.hashBeginning(DOMAIN, body, unsigned), signature(body));
     }
 
-    Signature signature(Struct body) {
+    private Signature signature(Struct body) {
         return (Signature) body.get(place);
     }
 }

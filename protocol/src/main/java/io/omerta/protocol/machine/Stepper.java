@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes steps of machines: {@code protocol/docs/semantics.md}, section 4, whose numbers the comments give. Whoever takes many keeps
- * one, which then needs no memory but for their outcomes. Not for use by several threads.
+ * one, which then needs no memory of its own. Not for use by several threads.
  */
 @SuppressWarnings("NullAway.Init") // a step sets all that it reads
 public final class Stepper {
@@ -34,16 +34,14 @@ public final class Stepper {
         WAITING_MESSAGE
     }
 
-    private final Execution execution;
-    private final @Nullable KnownResults results;
+    private final Frame frame;
+    private final TakenStep step;
 
+    /** Takes the steps from configurations. */
+    private @Nullable RunningMachine spare;
+
+    private RunningMachine running;
     private MachineSpec machine;
-    private Frame frame;
-
-    private int state;
-    private long armed;
-    private long composed;
-    private Configuration.Waiting[] waiting;
 
     public Stepper(Execution execution) {
         this(execution, null);
@@ -51,27 +49,37 @@ public final class Stepper {
 
     /** @param results of surroundings that hash and verify like all that this stepper is given, or null */
     public Stepper(Execution execution, @Nullable KnownResults results) {
-        this.results = results;
-        this.execution = execution;
+        this.frame = new Frame(execution);
+        this.frame.results = results;
+        this.step = new TakenStep(frame);
     }
 
     /** See {@link MachineSpec#step}. The surroundings must not use this stepper. */
     public Outcome step(MachineSpec of, Configuration from, MachineInput input, Surroundings surroundings) {
-        if (frame == null) {
-            frame = new Frame(execution, surroundings, from.store, new Value[of.locals], List.of());
-            frame.results = results;
+        if (spare == null) {
+            spare = new RunningMachine(of);
         }
-        frame.begin(surroundings, from, of.locals);
-        machine = of;
-        state = from.state;
-        armed = from.armed;
-        composed = from.composed;
-        waiting = from.waiting;
-        take(input);
-        if (frame.expired != 0 || waiting.length > 0) {
-            settle(input);
+        spare.become(of, from);
+        return step(spare, input, surroundings).outcome();
+    }
+
+    /** The same in place. If the surroundings fail with an exception, the machine stays as it was. */
+    public TakenStep step(RunningMachine of, MachineInput input, Surroundings surroundings) {
+        running = of;
+        machine = of.spec;
+        frame.begin(surroundings, of);
+        step.begin(of, input);
+        try {
+            take(input);
+            if (frame.expired != 0 || of.waiting.length > 0) {
+                settle(input);
+            }
+        } catch (RuntimeException failure) {
+            step.takeBack();
+            throw failure;
         }
-        return outcome(from);
+        step.end();
+        return step;
     }
 
     /** The input's own macro-step (4.3.1). That of a timer is the first of {@link #settle}. */
@@ -83,7 +91,7 @@ public final class Stepper {
         } else if (input instanceof MachineInput.Triggered trigger) {
             attempt(MacroStep.TRIGGER, trigger);
         } else {
-            arm(machine.states[state].timers);
+            arm(machine.states[running.state].timers);
             attempt(MacroStep.START, input);
         }
     }
@@ -106,28 +114,14 @@ public final class Stepper {
         }
     }
 
-    private Outcome outcome(Configuration from) {
-        Value[] store = frame.store();
-        boolean same = state == from.state
-                && store == from.store
-                && armed == from.armed
-                && frame.expired == from.expired
-                && composed == from.composed
-                && waiting == from.waiting;
-        Configuration next = same
-                ? from
-                : new Configuration(machine.model(), state, store, armed, frame.expired, composed, waiting, from);
-        return new Outcome(next, frame.effects());
-    }
-
     /** Runs a macro-step; a fault undoes it (4.2). Whether it changed the configuration. */
     private boolean attempt(MacroStep macroStep, Object input) {
-        int stateBefore = state;
-        long armedBefore = armed;
+        int stateBefore = running.state;
+        long armedBefore = running.armed;
         long expiredBefore = frame.expired;
-        long composedBefore = composed;
-        Configuration.Waiting[] waitingBefore = waiting;
-        Value[] storeBefore = frame.store();
+        long composedBefore = running.composed;
+        Configuration.Waiting[] waitingBefore = running.waiting;
+        int assignmentsBefore = frame.store.assignments();
         Value[] locals = frame.locals;
         int effectsBefore = frame.effectCount();
         Fault fault;
@@ -146,12 +140,12 @@ public final class Stepper {
         } catch (UnanswerableException refusal) {
             fault = new Fault(Fault.Kind.UNANSWERABLE, machine.model().span(), String.valueOf(refusal.getMessage()));
         }
-        state = stateBefore;
-        armed = armedBefore;
+        running.state = stateBefore;
+        running.armed = armedBefore;
         frame.expired = expiredBefore;
-        composed = composedBefore;
-        waiting = waitingBefore;
-        frame.restore(storeBefore);
+        running.composed = composedBefore;
+        running.waiting = waitingBefore;
+        frame.store.keep(assignmentsBefore);
         frame.locals = locals;
         frame.keepEffects(effectsBefore);
         frame.add(new MachineEffect.Faulted(fault));
@@ -170,7 +164,7 @@ public final class Stepper {
             drop(Drop.NOT_AWAITED, message.name());
             return;
         }
-        State.Unmatched unmatched = machine.states[state].receptions[number].unmatched();
+        State.Unmatched unmatched = machine.states[running.state].receptions[number].unmatched();
         if (unmatched == null) {
             attempt(MacroStep.MESSAGE, received);
         } else if (unmatched == State.Unmatched.WAITS) {
@@ -186,7 +180,7 @@ public final class Stepper {
 
     /** Tries the transitions of the state on a message, collects first (4.5). */
     private boolean handle(MessageModel message, PeerId sender, Struct body) {
-        State here = machine.states[state];
+        State here = machine.states[running.state];
         State.Reception reception = here.receptions[machine.messageNumber(message)];
         for (Transition transition : reception.collects()) {
             Collect collect = transition.collect;
@@ -221,27 +215,27 @@ public final class Stepper {
 
     private boolean trigger(MachineInput.Triggered input) {
         Trigger trigger = machine.trigger(input.trigger());
-        if (trigger == null || !trigger.accepts(state, input.arguments())) {
+        if (trigger == null || !trigger.accepts(running.state, input.arguments())) {
             return drop(Drop.TRIGGER_REFUSED, input.trigger());
         }
         for (int i = 0; i < input.arguments().size(); i++) {
             frame.locals[i] = input.arguments().get(i);
         }
-        return follow(machine.states[state].onTrigger[trigger.number()].take(frame), input.trigger());
+        return follow(machine.states[running.state].onTrigger[trigger.number()].take(frame), input.trigger());
     }
 
     private void expire(int timer) {
-        if (timer < 0 || timer >= machine.timers.length || (armed & 1L << timer) == 0) {
+        if (timer < 0 || timer >= machine.timers.length || (running.armed & 1L << timer) == 0) {
             drop(Drop.TIMER_NOT_ARMED, "timer " + timer);
             return;
         }
-        armed &= ~(1L << timer);
+        running.armed &= ~(1L << timer);
         frame.expired |= 1L << timer;
     }
 
     /** Tries the expired timers of the state (4.4). */
     private boolean fireTimer() {
-        Transition.Branch branch = machine.states[state].timeouts.take(frame);
+        Transition.Branch branch = machine.states[running.state].timeouts.take(frame);
         return branch != null && fire(branch);
     }
 
@@ -265,7 +259,7 @@ public final class Stepper {
     /** Takes automatic transitions until the machine is at rest (4.2). Whether it took one. */
     private boolean chase() {
         for (int taken = 0; ; taken++) {
-            Choice autos = machine.states[state].autos;
+            Choice autos = machine.states[running.state].autos;
             Transition.Branch branch = taken < AUTOS_MAX ? autos.take(frame) : autos.choose(frame);
             if (branch == null) {
                 return taken > 0;
@@ -283,14 +277,14 @@ public final class Stepper {
     /** Enters the target of a branch whose actions have run; effects in the order of 4.8. */
     private void enter(Transition.Branch branch) {
 
-        if (branch.to != state) {
-            for (long left = armed; left != 0; left &= left - 1) {
+        if (branch.to != running.state) {
+            for (long left = running.armed; left != 0; left &= left - 1) {
                 frame.add(machine.timers[Long.numberOfTrailingZeros(left)].cancel());
             }
-            armed = 0;
+            running.armed = 0;
             frame.expired = 0;
-            state = branch.to;
-            arm(machine.states[state].timers);
+            running.state = branch.to;
+            arm(machine.states[running.state].timers);
             compose();
         } else if (branch.timer != Transition.NO_TIMER) {
             arm(1L << branch.timer);
@@ -301,14 +295,14 @@ public final class Stepper {
         for (long left = timers; left != 0; left &= left - 1) {
             frame.add(machine.timers[Long.numberOfTrailingZeros(left)].arm());
         }
-        armed |= timers;
+        running.armed |= timers;
     }
 
     /** Calls the compositions of the state entered that have not been called in this session. */
     private void compose() {
-        for (State.Composition composition : machine.states[state].compositions) {
-            if ((composed & 1L << composition.number()) == 0) {
-                composed |= 1L << composition.number();
+        for (State.Composition composition : machine.states[running.state].compositions) {
+            if ((running.composed & 1L << composition.number()) == 0) {
+                running.composed |= 1L << composition.number();
                 frame.add(new MachineEffect.Compose(composition.model(), arguments(composition)));
             }
         }
@@ -325,16 +319,16 @@ public final class Stepper {
     /** Keeps a message for a later state (4.6). */
     private boolean await(MachineInput.Received received) {
         int ofSender = 0;
-        for (Configuration.Waiting other : waiting) {
+        for (Configuration.Waiting other : running.waiting) {
             if (other.sender().equals(received.sender())) {
                 ofSender++;
             }
         }
-        if (waiting.length == WAITING_MAX || ofSender == WAITING_OF_SENDER_MAX) {
+        if (running.waiting.length == WAITING_MAX || ofSender == WAITING_OF_SENDER_MAX) {
             return drop(Drop.TOO_MANY_DEFERRED, received.message().name());
         }
-        waiting = Arrays.copyOf(waiting, waiting.length + 1);
-        waiting[waiting.length - 1] =
+        running.waiting = Arrays.copyOf(running.waiting, running.waiting.length + 1);
+        running.waiting[running.waiting.length - 1] =
                 new Configuration.Waiting(received.sender(), received.message(), received.body(), frame.nowMillis());
         frame.add(new MachineEffect.Deferred(received.message()));
         return true;
@@ -342,9 +336,9 @@ public final class Stepper {
 
     /** Place of the oldest waiting message for which the state has a transition or collect, or -1. */
     private int oldestAwaited() {
-        State here = machine.states[state];
-        for (int i = 0; i < waiting.length; i++) {
-            if (here.receptions[machine.messageNumber(waiting[i].message())].unmatched() == null) {
+        State here = machine.states[running.state];
+        for (int i = 0; i < running.waiting.length; i++) {
+            if (here.receptions[machine.messageNumber(running.waiting[i].message())].unmatched() == null) {
                 return i;
             }
         }
@@ -353,11 +347,11 @@ public final class Stepper {
 
     /** Takes a message out of the queue and handles it. Whether that changed anything else. */
     private boolean handleWaiting(int place) {
-        Configuration.Waiting message = waiting[place];
-        Configuration.Waiting[] rest = new Configuration.Waiting[waiting.length - 1];
-        System.arraycopy(waiting, 0, rest, 0, place);
-        System.arraycopy(waiting, place + 1, rest, place, rest.length - place);
-        waiting = rest;
+        Configuration.Waiting message = running.waiting[place];
+        Configuration.Waiting[] rest = new Configuration.Waiting[running.waiting.length - 1];
+        System.arraycopy(running.waiting, 0, rest, 0, place);
+        System.arraycopy(running.waiting, place + 1, rest, place, rest.length - place);
+        running.waiting = rest;
         return attempt(MacroStep.WAITING_MESSAGE, message);
     }
 

@@ -40,6 +40,11 @@ public interface Surroundings {
         return hash(domain, Struct.ofFirst(shape, values));
     }
 
+    /** The hash of {@link Struct#beginning}, which need not be made for that. */
+    default Hash hashBeginning(HashDomain domain, Struct struct, StructShape shorter) {
+        return hash(domain, struct.beginning(shorter));
+    }
+
     /** Signs as {@link #self()}. */
     Signature sign(Hash hash);
 

@@ -1,7 +1,8 @@
 /**
  * Protocol machines that run: a checked transaction is compiled to one immutable {@link
  * io.omerta.protocol.machine.TransactionSpec}, whose machines take inputs one at a time. A step is a pure function of the
- * configuration, the input and the surroundings; what it asks for is returned, not done.
+ * configuration, the input and the surroundings; what it asks for is returned, not done. A host that has no use for earlier
+ * configurations steps a {@link io.omerta.protocol.machine.RunningMachine} in place.
  *
  * <p>Guards, actions and functions are trees of nodes. Each node interprets itself and can write the bytecode that does the same:
  * what is used often gets a class ({@code Tiered}), and a {@link io.omerta.protocol.machine.Referee} holds the two against each other.

@@ -65,24 +65,25 @@ final class ResultWatch implements SessionObserver {
 
     @Override
     public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
-        stepsOf(session).stepped(input, outcome);
+        look(input, outcome.effects());
+        next.stepped(session, input, outcome);
     }
 
     @Override
     public Steps stepsOf(SessionKey session) {
         Steps steps = next.stepsOf(session);
-        return (input, outcome) -> {
-            look(input, outcome);
-            steps.stepped(input, outcome);
+        return step -> {
+            look(step.input(), step.effects());
+            steps.stepped(step);
         };
     }
 
-    private void look(MachineInput input, Outcome outcome) {
+    private void look(MachineInput input, List<MachineEffect> effects) {
         if (input instanceof MachineInput.Received received) {
             look(received.message().name(), received.body());
         }
-        for (MachineEffect effect : outcome.effects()) {
-            if (effect instanceof MachineEffect.Send send) {
+        for (int i = 0; i < effects.size(); i++) {
+            if (effects.get(i) instanceof MachineEffect.Send send) {
                 look(send.message().name(), send.body());
             }
         }

@@ -17,6 +17,7 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
+import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
@@ -107,6 +108,11 @@ final class NodeSurroundings implements Surroundings {
     @Override
     public Hash hash(HashDomain domain, StructShape shape, Value[] values) {
         return node.identity().hasher().hash(domain, shape, values);
+    }
+
+    @Override
+    public Hash hashBeginning(HashDomain domain, Struct struct, StructShape shorter) {
+        return node.identity().hasher().hashBeginning(domain, struct, shorter);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.omerta.protocol.session;
 
 import io.omerta.protocol.envelope.ReplayWindow;
-import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.RunningMachine;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Arrays;
@@ -32,7 +32,7 @@ final class Session {
     /** Distinguishes it from all others of the node, for the names of timers; negative before its first step. */
     long number = -1;
 
-    Configuration configuration;
+    final RunningMachine machine;
     final ReplayWindow window = new ReplayWindow();
 
     /** How often the machine drew random bytes. */
@@ -78,35 +78,30 @@ final class Session {
         this.observer = observer.stepsOf(key);
         this.isCompared = isCompared;
         this.sent = new int[part.program().messages()];
-        this.configuration = part.machine().initial();
+        this.machine = new RunningMachine(part.machine());
     }
 
     /** Whether it was begun: until then it is only a place where early messages wait. */
     boolean hasBegun() {
-        return !configuration.state().initial();
+        return !machine.state().initial();
     }
 
     /** Whether anything of it is remembered: that it is under way, that it has ended, or messages that came too early. */
     boolean isKept() {
-        return hasBegun()
-                || hasEnded()
-                || (!isInLockRoom && !configuration.waiting().isEmpty());
+        return hasBegun() || hasEnded() || (!isInLockRoom && machine.hasWaiting());
     }
 
     void open() {
-        opening = configuration.state().name();
+        opening = machine.state().name();
     }
 
     /** Whether nothing has come of it since another peer began it, so that little is lost with it. */
     boolean isOnlyOpened() {
-        return !isOwn
-                && !isInLockRoom
-                && !hasActed
-                && configuration.state().name().equals(opening);
+        return !isOwn && !isInLockRoom && !hasActed && machine.state().name().equals(opening);
     }
 
     boolean hasEnded() {
-        return configuration.state().terminal();
+        return machine.state().terminal();
     }
 
     /** A number not used before for messages of a type. */

@@ -19,8 +19,8 @@ import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
-import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Surroundings;
+import io.omerta.protocol.machine.TakenStep;
 import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -116,13 +116,13 @@ public final class SessionHost implements Machine {
     public @Nullable Configuration configuration(SessionKey key) {
         Program.Part part = part(key.transaction(), key.role());
         Session session = part == null ? null : sessions.find(part, key.session());
-        return session == null ? null : session.configuration;
+        return session == null ? null : session.machine.configuration();
     }
 
     /** Adds the machines of all sessions to the hash of a node's state. */
     public void addTo(StructuralHash hash) {
         for (Session session : sessions.begun()) {
-            Fingerprint machine = session.configuration.fingerprint();
+            Fingerprint machine = session.machine.configuration().fingerprint();
             hash.add(session.number).add(machine.high()).add(machine.low());
         }
     }
@@ -139,6 +139,18 @@ public final class SessionHost implements Machine {
             effects.append(new JournalEntry(nowNanos, input, turn.answers.heard()));
         }
         turn.carryOut(effects);
+        programs.giveBack(turn);
+    }
+
+    @Override
+    public void onMessage(long nowNanos, int from, Parcel message, Effects effects) {
+        if (effects.keepsEntries()) {
+            on(nowNanos, new Input.MessageReceived(from, message), effects);
+            return;
+        }
+        Turn turn = programs.borrowTurn().begin(nowNanos, Answers.UNKEPT);
+        receive(turn, message);
+        follow(turn).carryOut(effects);
         programs.giveBack(turn);
     }
 
@@ -188,6 +200,11 @@ public final class SessionHost implements Machine {
         } else if (input instanceof Input.Command command) {
             obey(turn, command);
         }
+        return follow(turn);
+    }
+
+    /** Calls the triggers that the machines of a turn have asked for. */
+    private Turn follow(Turn turn) {
         for (Turn.Call call = turn.nextCall(); call != null; call = turn.nextCall()) {
             compose(turn, call);
         }
@@ -225,7 +242,9 @@ public final class SessionHost implements Machine {
         if (present.isEmpty()) {
             observer.refused(SessionRefusal.NO_SESSION, mail.message());
         }
-        present.forEach(session -> admit(turn, session, mail));
+        for (int i = 0; i < present.size(); i++) {
+            admit(turn, present.get(i), mail);
+        }
     }
 
     private Program.@Nullable Part part(String transaction, String role) {
@@ -264,8 +283,17 @@ public final class SessionHost implements Machine {
 
     private void admit(Turn turn, Session session, Mail mail) {
         Admission admission = session.part.admission();
-        if (session.isCompared && mail instanceof SealedMessage sealed) {
-            admission.compare(self, session.id, sealed);
+        if (mail instanceof SealedMessage sealed && admission.isMadeByTheSame(sealed)) {
+            if (session.isCompared) {
+                admission.compare(self, session.id, sealed);
+            }
+            Refusal refusal = admission.take(self, session.id, session.window, sealed);
+            if (refusal == null) {
+                step(turn, session, sealed.asInput());
+            } else {
+                observer.refused(refusal, mail.message());
+            }
+            return;
         }
         Admission.Verdict verdict = admission.admit(self, session.id, session.window, mail);
         if (verdict instanceof Admission.Verdict.Refused refused) {
@@ -352,22 +380,22 @@ public final class SessionHost implements Machine {
 
     private void take(Turn turn, Session session, MachineInput input) {
         Surroundings surroundings = turn.surroundings.of(node, session);
-        Outcome outcome = session.isCompared
-                ? turn.referee.step(session.part.machine(), session.configuration, input, surroundings)
-                : turn.stepper.step(session.part.machine(), session.configuration, input, surroundings);
-        List<MachineEffect> effects = outcome.effects();
+        TakenStep step = session.isCompared
+                ? turn.referee.step(session.machine, input, surroundings)
+                : turn.stepper.step(session.machine, input, surroundings);
+        List<MachineEffect> effects = step.effects();
         for (int i = 0; i < effects.size(); i++) {
             if (effects.get(i) instanceof MachineEffect.Append append
                     && append.body().encodedBytes() > Block.BODY_BYTES_MAX) {
                 observer.refused(SessionRefusal.BLOCK_TOO_LARGE, append.block().name() + " of " + session.key);
+                step.takeBack();
                 return;
             }
         }
-        session.configuration = outcome.next();
         for (int i = 0; i < effects.size(); i++) {
             carryOut(turn, session, effects.get(i));
         }
-        session.observer.stepped(input, outcome);
+        session.observer.stepped(step);
     }
 
     private void carryOut(Turn turn, Session session, MachineEffect effect) {

@@ -3,6 +3,7 @@ package io.omerta.protocol.session;
 import io.omerta.protocol.envelope.Refusal;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.Step;
 
 /** Sees what becomes of a node's sessions; changes nothing. For metrics, properties and tests. */
 public interface SessionObserver {
@@ -12,12 +13,13 @@ public interface SessionObserver {
     /** Sees the steps of one machine. */
     @FunctionalInterface
     interface Steps {
-        void stepped(MachineInput input, Outcome outcome);
+        /** @param step holds until this returns */
+        void stepped(Step step);
     }
 
     /** Who is told of the steps of a new machine. An observer that keeps something for each need not look it up then. */
     default Steps stepsOf(SessionKey session) {
-        return (input, outcome) -> stepped(session, input, outcome);
+        return step -> stepped(session, step.input(), step.outcome());
     }
 
     /** An input reached no machine. */

@@ -85,6 +85,9 @@ final class SessionTable {
 
     /** The machines that a node has in one session of a transaction, in the order of their roles. */
     List<Session> find(Program program, Hash id) {
+        if (sessions.first(hash(program, id)) == Slots.NONE) {
+            return List.of();
+        }
         List<Session> found = new ArrayList<>(0);
         for (Program.Part part : program.parts) {
             Session session = find(part, id);

@@ -29,7 +29,7 @@ public final class CanonicalEncoder {
 
     /** Appends the encoding of a value. */
     public CanonicalEncoder append(Value value) {
-        reserve(value instanceof Words ? 1 + Signature.BYTES : value.encodedBytes());
+        reserve(value instanceof Words words ? words.encodedBytes() : value.encodedBytes());
         write(value);
         return this;
     }
@@ -56,6 +56,15 @@ public final class CanonicalEncoder {
     /** Appends the beginning of a byte string; so many bytes are to follow. */
     public CanonicalEncoder beginBytes(int bytes) {
         return begin(Tag.BYTES, bytes);
+    }
+
+    /** What a struct begins with; for each field {@link #beginField} and its value have to follow. */
+    public CanonicalEncoder beginStruct(StructShape shape) {
+        return appendEncoded(shape.encodedHeader);
+    }
+
+    public CanonicalEncoder beginField(StructShape shape, int place) {
+        return appendEncoded(shape.encodedFields[place]);
     }
 
     private CanonicalEncoder begin(int tag, int count) {

@@ -44,15 +44,14 @@ public final class Signature extends Words {
         return Kind.SIGNATURE;
     }
 
+    /** Whether it is the signature of these words. */
+    public boolean hasWords(long v0, long v1, long v2, long v3, long v4, long v5, long v6, long v7) {
+        return w0 == v0 && w1 == v1 && w2 == v2 && w3 == v3 && w4 == v4 && w5 == v5 && w6 == v6 && w7 == v7;
+    }
+
     @Override
     public boolean equals(Object other) {
-        return this == other
-                || (other instanceof Signature that
-                        && beginsLike(that)
-                        && w4 == that.w4
-                        && w5 == that.w5
-                        && w6 == that.w6
-                        && w7 == that.w7);
+        return this == other || (other instanceof Signature that && that.hasWords(w0, w1, w2, w3, w4, w5, w6, w7));
     }
 
     @Override

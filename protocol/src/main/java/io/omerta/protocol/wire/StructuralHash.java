@@ -112,6 +112,11 @@ public final class StructuralHash {
         return this;
     }
 
+    /** Adds what {@link Struct#beginning} would give. */
+    public StructuralHash addBeginning(Struct struct, StructShape shorter) {
+        return addStruct(shorter, struct.values);
+    }
+
     private void addBytes(ByteString bytes) {
         Pieces pieces = bytes.pieces;
         if (pieces == null) {

@@ -15,16 +15,16 @@ import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.language.source.DiagnosticText;
 import io.omerta.protocol.language.source.Severity;
 import io.omerta.protocol.language.source.Source;
-import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.Execution;
 import io.omerta.protocol.machine.Instance;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineSpec;
-import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.PropertyEvaluator;
 import io.omerta.protocol.machine.PropertySpec;
 import io.omerta.protocol.machine.Referee;
+import io.omerta.protocol.machine.RunningMachine;
+import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.machine.Stepper;
 import io.omerta.protocol.machine.Surroundings;
 import io.omerta.protocol.machine.TransactionSpec;
@@ -63,7 +63,7 @@ final class CompiledEngine implements Engine.Run {
     private final List<Integer> timers;
 
     private final World world;
-    private Configuration configuration;
+    private final RunningMachine running;
 
     private CompiledEngine(Source protocol, String actor, World world) {
         this.spec = compile(protocol);
@@ -73,7 +73,7 @@ final class CompiledEngine implements Engine.Run {
                 .map(TransitionModel::index)
                 .toList();
         this.world = world;
-        this.configuration = machine.initial();
+        this.running = new RunningMachine(machine);
     }
 
     static boolean isFreeOfErrors(Source protocol) {
@@ -94,9 +94,9 @@ final class CompiledEngine implements Engine.Run {
     private static String evaluate(TransactionSpec spec, String name, List<Engine.Instance> instances, World world) {
         Map<String, List<Instance>> byRole = new LinkedHashMap<>();
         for (Engine.Instance instance : instances) {
-            Configuration configuration = ((CompiledEngine) instance.run()).configuration;
+            RunningMachine running = ((CompiledEngine) instance.run()).running;
             byRole.computeIfAbsent(instance.actor(), role -> new ArrayList<>())
-                    .add(new Instance(instance.peer(), configuration));
+                    .add(new Instance(instance.peer(), running));
         }
         PropertySpec property = spec.properties().stream()
                 .filter(declared -> declared.model().name().equals(name))
@@ -131,14 +131,13 @@ final class CompiledEngine implements Engine.Run {
 
     @Override
     public List<String> step(Stimulus stimulus) {
-        Outcome outcome = referee.step(machine, configuration, input(stimulus), new Answers(world));
-        configuration = outcome.next();
-        return outcome.effects().stream().map(this::line).toList();
+        Step step = referee.step(running, input(stimulus), new Answers(world));
+        return step.effects().stream().map(this::line).toList();
     }
 
     @Override
     public String state() {
-        return configuration.state().name();
+        return running.state().name();
     }
 
     @Override
@@ -146,7 +145,7 @@ final class CompiledEngine implements Engine.Run {
         Map<String, Value> variables = new LinkedHashMap<>();
         ActorModel actor = machine.model();
         for (int slot = 0; slot < actor.variables().size(); slot++) {
-            variables.put(actor.variables().get(slot).name(), configuration.variable(slot));
+            variables.put(actor.variables().get(slot).name(), running.variable(slot));
         }
         return variables;
     }

@@ -89,6 +89,15 @@ final class HostedNode implements Effects {
         }
     }
 
+    /** The same for a message. */
+    void give(int from, Parcel message) {
+        if (machine != null) {
+            inCall = true;
+            machine.onMessage(host.clockNanos(self), from, message, this);
+            inCall = false;
+        }
+    }
+
     void timerRanOut(long run) {
         int place = timers.startedAs(run);
         if (place != RunningTimers.NONE) { // none if it was replaced or cancelled while it waited at a paused node

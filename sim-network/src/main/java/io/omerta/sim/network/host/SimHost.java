@@ -163,9 +163,9 @@ public final class SimHost {
         @Override
         public void onMessage(int to, int from, long hash, int sizeBytes, @Nullable Object body) {
             if (body instanceof Parcel payload) {
-                at(to).give(new Input.MessageReceived(from, payload));
+                at(to).give(from, payload);
             } else if (body instanceof Repetition.Copy copy && repetition != null && repetition.isNew(copy)) {
-                at(to).give(new Input.MessageReceived(from, copy.payload()));
+                at(to).give(from, copy.payload());
             }
         }
 

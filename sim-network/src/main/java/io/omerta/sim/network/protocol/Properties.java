@@ -69,7 +69,7 @@ final class Properties {
     /** A machine that keeps to the protocol took an input. */
     void stepped(Session session, SessionStep step) {
         steps++;
-        for (MachineEffect effect : step.outcome().effects()) {
+        for (MachineEffect effect : step.effects()) {
             if (effect instanceof MachineEffect.Faulted faulted) {
                 fault(step, faulted.fault());
             }

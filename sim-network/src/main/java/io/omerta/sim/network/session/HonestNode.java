@@ -4,6 +4,7 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.session.SessionHost;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +25,23 @@ final class HonestNode implements Machine {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // a chain that has not grown is the same object
     public void on(long nowNanos, Input input, Effects effects) {
         // What is taken again after a restart was watched when it happened.
         boolean again = input instanceof Input.Start;
         watch.pause(again);
         machine.on(nowNanos, input, effects);
         watch.pause(false);
+        showChain(again);
+    }
+
+    @Override
+    public void onMessage(long nowNanos, int from, Parcel message, Effects effects) {
+        machine.onMessage(nowNanos, from, message, effects);
+        showChain(false);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a chain that has not grown is the same object
+    private void showChain(boolean again) {
         Chain now = sessions.chain();
         if (now != seen) {
             seen = now;

@@ -46,7 +46,7 @@ final class LockTimes implements StepWatcher {
             if (since != null) {
                 delays.add(step.timeNanos() - since);
             }
-        } else if (step.configuration().state().terminal()) {
+        } else if (step.machine().state().terminal()) {
             askedNanos.remove(session);
         }
     }

@@ -1,6 +1,6 @@
 package io.omerta.sim.network.session;
 
-import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.wire.Hash;
@@ -108,7 +108,7 @@ final class PaidInBooks implements SessionCheck {
     @Override
     public void stepped(SessionStep step) {
         if (step.isOf("01@2") && step.key().role().equals("Provider")) {
-            Configuration machine = step.configuration();
+            MachineView machine = step.machine();
             if (Variables.of(machine, "lock_hash") instanceof Hash lock
                     && Variables.of(machine, "consumer") instanceof PeerId consumer
                     && Variables.of(machine, "total") instanceof Value.Int total) {

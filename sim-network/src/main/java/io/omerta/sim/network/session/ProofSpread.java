@@ -56,11 +56,11 @@ final class ProofSpread implements StepWatcher {
     public void stepped(SessionStep step) {
         if (step.isOf("00")
                 && step.enters("Provider", "SERVICE_PHASE")
-                && Variables.of(step.configuration(), "consumer") instanceof PeerId consumer) {
+                && Variables.of(step.machine(), "consumer") instanceof PeerId consumer) {
             Locks ofConsumer = locks.computeIfAbsent(
                     consumer, peer -> new Locks(new LinkedHashSet<>(), new ArrayList<>(), new ArrayList<>()));
             if (ofConsumer.sessions().add(step.key().session())
-                    && Variables.of(step.configuration(), "amount") instanceof Value.Int amount) {
+                    && Variables.of(step.machine(), "amount") instanceof Value.Int amount) {
                 ofConsumer.amountsMicros().add(amount.value());
                 ofConsumer.servedNanos().add(step.timeNanos());
             }

@@ -1,9 +1,8 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.language.model.StateModel;
-import io.omerta.protocol.machine.Configuration;
-import io.omerta.protocol.machine.MachineInput;
-import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.MachineView;
+import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
@@ -163,7 +162,7 @@ final class SessionOwners {
     }
 
     /** A machine of a node has come into a state that owners {@link #answer}. */
-    void arrived(int node, SessionKey key, Configuration machine) {
+    void arrived(int node, SessionKey key, MachineView machine) {
         switch (key.transaction() + "." + key.role() + "." + machine.state().name()) {
             case "00.Consumer.RELEASED", "00.Consumer.FAILED", "02.Consumer.EXPIRED" -> free(node, key.session(), 0);
             case "02.Consumer.SETTLED", "02.Consumer.SETTLED_UNDER_PROTEST" -> {
@@ -213,10 +212,10 @@ final class SessionOwners {
     }
 
     /** A machine of a node took an input. */
-    void stepped(int node, SessionKey key, MachineInput input, Outcome outcome) {
+    void stepped(int node, SessionKey key, Step step) {
         NodeOwner other = others.isEmpty() ? null : others.get(node);
         if (other != null) {
-            other.stepped(key, input, outcome);
+            other.stepped(key, step.input(), step.outcome());
         }
     }
 

@@ -5,7 +5,9 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.envelope.Refusal;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineInput;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionWatch implements NodeLifecycle {
     private final SessionPopulation population;
     private final SessionBook book;
-    private final List<SessionCheck> checks;
+    private final SessionCheck[] checks;
     private final List<StepWatcher> watchers;
     private final boolean showsAll;
     private final List<WatchedRole> roles = new ArrayList<>();
@@ -68,9 +70,9 @@ final class SessionWatch implements NodeLifecycle {
             LongSupplier nowNanos) {
         this.population = population;
         this.book = new SessionBook(population.nodes());
-        this.checks = properties.all();
+        this.checks = properties.all().toArray(SessionCheck[]::new);
         this.watchers = new ArrayList<>(List.of(marks, locks, proofs, times, underWay));
-        this.watchers.addAll(checks);
+        this.watchers.addAll(properties.all());
         this.showsAll = properties.showsAll();
         this.marks = marks;
         this.owners = owners;
@@ -94,7 +96,7 @@ final class SessionWatch implements NodeLifecycle {
         return new SessionObserver() {
             @Override
             public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
-                stepsOf(session).stepped(input, outcome);
+                stepsOf(session).stepped(Step.of(outcome.next(), input, outcome));
             }
 
             @Override
@@ -226,30 +228,31 @@ final class SessionWatch implements NodeLifecycle {
         }
 
         @Override
-        public void stepped(MachineInput input, Outcome outcome) {
-            boolean hasArrived = state != outcome.next().stateNumber();
-            state = outcome.next().stateNumber();
+        public void stepped(Step step) {
+            MachineView machine = step.after();
+            boolean hasArrived = state != machine.stateNumber();
+            state = machine.stateNumber();
             if (paused) {
                 return;
             }
             if (role == null) {
-                role = role(key.transaction(), outcome.next().actor());
+                role = role(key.transaction(), machine.actor());
             }
             long now = nowNanos.getAsLong();
-            role.counter.count(outcome);
+            role.counter.count(step.effects());
             if (!honest[node]) {
                 if (population.conduct(node) != null) {
-                    faulty.count(outcome);
+                    faulty.count(step.outcome());
                 }
-            } else if (entry.file(now, input, outcome, role.audience)) {
-                marks.took(input);
+            } else if (entry.file(now, step, role.audience)) {
+                marks.took(step.input());
             }
             if (hasArrived && role.isAnswered[state]) {
-                owners.arrived(node, key, outcome.next());
+                owners.arrived(node, key, machine);
             }
-            owners.stepped(node, key, input, outcome);
+            owners.stepped(node, key, step);
             for (int i = 0; i < listeners.size(); i++) {
-                listeners.get(i).stepped(now, node, key, input, outcome);
+                listeners.get(i).stepped(now, node, key, step.input(), step.outcome());
             }
         }
     }
@@ -280,9 +283,13 @@ final class SessionWatch implements NodeLifecycle {
     private void see(SignedBlock block, Hash hash, List<Hash> known, int place) {
         if (place == known.size()) {
             known.add(hash);
-            checks.forEach(check -> check.signed(block));
+            for (SessionCheck check : checks) {
+                check.signed(block);
+            }
         } else if (!known.get(place).equals(hash)) {
-            checks.forEach(check -> check.forked(block));
+            for (SessionCheck check : checks) {
+                check.forked(block);
+            }
         }
     }
 
@@ -308,6 +315,8 @@ final class SessionWatch implements NodeLifecycle {
      */
     void end(long horizonNanos) {
         book.endAt(horizonNanos);
-        checks.forEach(check -> check.ended(book));
+        for (SessionCheck check : checks) {
+            check.ended(book);
+        }
     }
 }

@@ -37,8 +37,7 @@ public final class TransitionCounts {
             taken = new long[2 * actor.transitions().size()];
         }
 
-        void count(Outcome outcome) {
-            List<MachineEffect> effects = outcome.effects();
+        void count(List<MachineEffect> effects) {
             for (int i = 0; i < effects.size(); i++) {
                 if (effects.get(i) instanceof MachineEffect.Moved moved) {
                     taken[2 * moved.transition().index() + (moved.otherwise() ? 1 : 0)]++;
@@ -59,7 +58,7 @@ public final class TransitionCounts {
     }
 
     public void count(Outcome outcome) {
-        of(outcome.next().actor()).count(outcome);
+        of(outcome.next().actor()).count(outcome.effects());
     }
 
     public Coverage coverage() {

@@ -6,7 +6,7 @@ import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.MessageModel;
-import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.machine.SignedBody;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Hash;
@@ -67,13 +67,13 @@ public final class AuthorizedLock implements SessionCheck {
     @Override
     public void stepped(SessionStep step) {
         if (step.isOf("00") && step.enters("Consumer", "LOCKED")) {
-            String missing = missing(step.peer(), step.configuration());
+            String missing = missing(step.peer(), step.machine());
             findings.expect(missing.isEmpty(), step.timeNanos(), () -> step + " without " + missing);
         }
     }
 
     /** What is missing in words, or an empty text. */
-    private String missing(PeerId consumer, Configuration machine) {
+    private String missing(PeerId consumer, MachineView machine) {
         if (!(Variables.of(machine, "result") instanceof Struct result)
                 || !(result.get("decision") instanceof Struct decision)
                 || !(result.get("votes") instanceof ValueList votes)

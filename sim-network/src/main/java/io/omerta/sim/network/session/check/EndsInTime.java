@@ -43,19 +43,18 @@ public final class EndsInTime implements SessionCheck {
                     !overdue.contains(entry),
                     book.nowNanos(),
                     () -> "node " + entry.node() + ", " + entry.key() + " is still in "
-                            + entry.configuration().state().name());
+                            + entry.machine().state().name());
         }
     }
 
     private long boundNanos(SessionBook.Entry entry) {
-        boolean isInSession =
-                entry.configuration().state().idle() || Variables.isTrue(entry.configuration(), "in_session");
+        boolean isInSession = entry.machine().state().idle() || Variables.isTrue(entry.machine(), "in_session");
         return isInSession ? bounds.settledNanos() : bounds.nanos(entry.key());
     }
 
     @Override
     public void stepped(SessionStep step) {
-        if (step.configuration().state().terminal()) {
+        if (step.machine().state().terminal()) {
             findings.expect(true, step.timeNanos(), () -> "");
         }
     }

@@ -60,7 +60,7 @@ public final class EscrowFreed implements SessionCheck {
     @Override
     public void stepped(SessionStep step) {
         if (step.isArrival() && isLeftToSettlement(step.state())
-                || inSession.isSetBy(step) && Value.Bool.TRUE.equals(inSession.in(step.configuration()))) {
+                || inSession.isSetBy(step) && Value.Bool.TRUE.equals(inSession.in(step.machine()))) {
             begun.add(step.key().session());
         }
     }

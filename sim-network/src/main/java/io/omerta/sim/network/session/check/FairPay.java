@@ -1,7 +1,7 @@
 package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.language.model.ActorModel;
-import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Struct;
@@ -52,12 +52,12 @@ public final class FairPay implements SessionCheck {
 
     @Override
     public void stepped(SessionStep step) {
-        if (!step.isOf("01@2") || !(Variables.of(step.configuration(), "lock") instanceof Struct lock)) {
+        if (!step.isOf("01@2") || !(Variables.of(step.machine(), "lock") instanceof Struct lock)) {
             return;
         }
-        long total = number(step.configuration(), "total");
+        long total = number(step.machine(), "total");
         if (step.enters("Provider", "ENDED")) {
-            long unpaid = number(step.configuration(), "owed") - total;
+            long unpaid = number(step.machine(), "owed") - total;
             findings.expect(
                     unpaid <= price(lock, UNPAID_SECONDS),
                     step.timeNanos(),
@@ -79,7 +79,7 @@ public final class FairPay implements SessionCheck {
 
     /** How long the consumer, or its meters, have seen the machine run. */
     private static long seenSeconds(SessionStep step) {
-        return number(step.configuration(), "seen") / 1_000;
+        return number(step.machine(), "seen") / 1_000;
     }
 
     private static long price(Struct lock, long seconds) {
@@ -88,7 +88,7 @@ public final class FairPay implements SessionCheck {
                 : 0;
     }
 
-    private static long number(Configuration machine, String name) {
+    private static long number(MachineView machine, String name) {
         return Variables.of(machine, name) instanceof Value.Int number ? number.value() : 0;
     }
 }

@@ -2,7 +2,7 @@ package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.StateModel;
-import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import java.util.concurrent.TimeUnit;
@@ -53,20 +53,20 @@ public final class MeteredEnds implements SessionCheck {
             // A lock that was shown to a witness is signed or given up, however long that takes: the next one waits for
             // it.
             boolean isMade = !entry.key().transaction().equals("00@2");
-            long endNanos = isMade ? endNanos(entry.configuration()) : -1;
+            long endNanos = isMade ? endNanos(entry.machine()) : -1;
             long latestNanos = endNanos < 0 ? entry.begunNanos() + WITHOUT_LOCK_NANOS : endNanos + CLAIMED_NANOS;
             findings.expect(
-                    entry.configuration().state().idle()
+                    entry.machine().state().idle()
                             || book.isDown(entry.node())
                             || book.nowNanos() <= latestNanos + book.downNanos(entry.node()),
                     book.nowNanos(),
                     () -> "node " + entry.node() + ", " + entry.key() + " is still in "
-                            + entry.configuration().state().name());
+                            + entry.machine().state().name());
         }
     }
 
     /** When the lock of a machine ends, in virtual time; below 0 if it knows none. */
-    private long endNanos(Configuration machine) {
+    private long endNanos(MachineView machine) {
         Value lock = Variables.of(machine, "lock");
         if (!(lock instanceof Struct) && Variables.of(machine, "whole") instanceof Struct whole) {
             lock = whole.get("lock");
@@ -77,7 +77,7 @@ public final class MeteredEnds implements SessionCheck {
 
     @Override
     public void stepped(SessionStep step) {
-        if (step.configuration().state().terminal()) {
+        if (step.machine().state().terminal()) {
             findings.expect(true, step.timeNanos(), () -> "");
         }
     }

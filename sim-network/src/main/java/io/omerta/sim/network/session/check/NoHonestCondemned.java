@@ -39,7 +39,7 @@ public final class NoHonestCondemned implements SessionCheck {
 
     @Override
     public void stepped(SessionStep step) {
-        List<MachineEffect> effects = step.outcome().effects();
+        List<MachineEffect> effects = step.effects();
         for (int i = 0; i < effects.size(); i++) {
             if (effects.get(i) instanceof MachineEffect.Send send) {
                 switch (send.message().name()) {

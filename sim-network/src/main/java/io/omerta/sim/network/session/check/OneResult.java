@@ -42,18 +42,18 @@ public final class OneResult implements SessionCheck {
     public void stepped(SessionStep step) {
         if (step.isOf("00")) {
             if (lock.isSetBy(step)) {
-                compare(step, locks, lock.in(step.configuration()));
+                compare(step, locks, lock.in(step.machine()));
             }
         } else if (step.enters("Provider", "SESSION_COMPLETE")
                 || step.enters("Consumer", "SESSION_ENDED")
                 || step.enters("Witness", "DONE")) {
-            compare(step, attestations, Variables.of(step.configuration(), "attestation"));
+            compare(step, attestations, Variables.of(step.machine(), "attestation"));
         } else if (step.isOf("02")
                 && (step.enters("Consumer", "SETTLED")
                         || step.enters("Provider", "SETTLED")
                         || step.enters("Witness", "AWAITING_ACKNOWLEDGEMENTS")
                         || step.enters("Witness", "CLOSED"))) {
-            compare(step, settlements, Variables.of(step.configuration(), "settlement_hash"));
+            compare(step, settlements, Variables.of(step.machine(), "settlement_hash"));
         }
     }
 

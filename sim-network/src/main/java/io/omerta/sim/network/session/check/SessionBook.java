@@ -1,16 +1,14 @@
 package io.omerta.sim.network.session.check;
 
-import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.Instance;
-import io.omerta.protocol.machine.MachineInput;
-import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.MachineView;
+import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +28,7 @@ public final class SessionBook {
         private final SessionKey key;
         private final PeerId peer;
         private long begunNanos;
-        private @Nullable Configuration configuration;
+        private @Nullable MachineView machine;
 
         /** Made when a property looks at it, and kept over the steps that nobody wants to see. */
         private @Nullable Instance instance;
@@ -44,30 +42,42 @@ public final class SessionBook {
         }
 
         /** Files a step, and shows it to those who want to see it; false if the machine has not left its initial state. */
-        public boolean file(long timeNanos, MachineInput input, Outcome outcome, StepAudience audience) {
+        @SuppressWarnings("ReferenceEquality") // a machine that changes in place stays the same object
+        public boolean file(long timeNanos, Step step, StepAudience audience) {
             nowNanos = timeNanos;
-            Configuration next = outcome.next();
+            MachineView next = step.after();
             if (next.state().initial()) {
+                if (machine == next) {
+                    machine = step.before().configuration();
+                    instance = null;
+                }
                 return false;
             }
             steps++;
             Group others = group == null ? join() : group;
-            Configuration before = configuration;
-            configuration = next;
+            MachineView before = step.before();
+            long assigned = step.assigned();
+            if (machine != next) {
+                // What was last seen of it, which after a restart may be more than its journal had.
+                before = machine;
+                assigned = -1;
+                machine = next;
+                instance = null;
+            }
             if (next.state().terminal() && others.hasEnded()) {
                 sessions.remove(new Name(key.transaction(), key.session()));
             }
-            long watchers = audience.of(before, input, outcome);
+            long watchers = audience.of(before, assigned, step);
             if (watchers != 0) {
                 instance = null;
-                audience.show(watchers, new SessionStep(timeNanos, node, peer, key, input, outcome, before, others));
+                audience.show(watchers, new SessionStep(timeNanos, node, peer, key, step, before, others));
             }
             return true;
         }
 
         private Instance instance() {
             if (instance == null) {
-                instance = new Instance(peer, configuration());
+                instance = new Instance(peer, machine());
             }
             return instance;
         }
@@ -75,18 +85,18 @@ public final class SessionBook {
         private Group join() {
             Group joined = sessions.computeIfAbsent(new Name(key.transaction(), key.session()), any -> new Group());
             group = joined;
-            joined.byRole = null;
             for (int i = 0; i < joined.entries.size(); i++) {
                 Entry earlier = joined.entries.get(i);
                 if (earlier.node == node && earlier.key.equals(key)) {
                     begunNanos = earlier.begunNanos;
-                    configuration = earlier.configuration;
+                    machine = earlier.machine;
                     joined.entries.set(i, this);
+                    joined.byRole = null;
                     return joined;
                 }
             }
             begunNanos = nowNanos;
-            joined.entries.add(this);
+            joined.add(this);
             return joined;
         }
 
@@ -103,8 +113,9 @@ public final class SessionBook {
             return begunNanos;
         }
 
-        public Configuration configuration() {
-            return Objects.requireNonNull(configuration);
+        /** As it is now, or was last outside its initial state. */
+        public MachineView machine() {
+            return Objects.requireNonNull(machine);
         }
     }
 
@@ -132,9 +143,16 @@ public final class SessionBook {
         private final List<Entry> entries = new ArrayList<>();
         private @Nullable Map<String, List<Instance>> byRole;
 
+        void add(Entry entry) {
+            entries.add(entry);
+            if (byRole != null) {
+                show(entry, byRole);
+            }
+        }
+
         boolean hasEnded() {
             for (Entry entry : entries) {
-                if (!entry.configuration().state().terminal()) {
+                if (!entry.machine().state().terminal()) {
                     return false;
                 }
             }
@@ -149,15 +167,16 @@ public final class SessionBook {
         @Override
         public Map<String, List<Instance>> get() {
             if (byRole == null) {
-                Map<String, Instances> roles = new LinkedHashMap<>(4);
+                byRole = new LinkedHashMap<>(4);
                 for (Entry entry : entries) {
-                    roles.computeIfAbsent(entry.key.role(), role -> new Instances())
-                            .entries
-                            .add(entry);
+                    show(entry, byRole);
                 }
-                byRole = Collections.unmodifiableMap(roles);
             }
             return byRole;
+        }
+
+        private static void show(Entry entry, Map<String, List<Instance>> roles) {
+            ((Instances) roles.computeIfAbsent(entry.key.role(), role -> new Instances())).entries.add(entry);
         }
     }
 
@@ -242,7 +261,7 @@ public final class SessionBook {
         List<Entry> open = new ArrayList<>();
         for (Group group : sessions.values()) {
             group.entries.stream()
-                    .filter(entry -> !entry.configuration().state().terminal())
+                    .filter(entry -> !entry.machine().state().terminal())
                     .forEach(open::add);
         }
         return open;

@@ -4,7 +4,9 @@ import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.Instance;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -15,38 +17,72 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine of an honest node took an input.
+ * A machine of an honest node took an input. Not to be kept: the machine goes on, and {@link #outcome} is what stays.
  *
  * @param timeNanos virtual time
  * @param before the machine before the step, null if it had not begun
- * @param session gives the honest machines of its session and transaction, by role, this one included; while the step is
- *     checked
+ * @param session gives the honest machines of its session and transaction, by role, this one included
  */
 public record SessionStep(
         long timeNanos,
         int node,
         PeerId peer,
         SessionKey key,
-        MachineInput input,
-        Outcome outcome,
-        @Nullable Configuration before,
+        Step step,
+        @Nullable MachineView before,
         Supplier<Map<String, List<Instance>>> session) {
     /** The message in which witnesses tell what they have decided. */
     public static final String LOCK_RESULT = "LOCK_RESULT_FOR_SIGNATURE";
 
+    /** Of a step from one configuration to another. */
+    public SessionStep(
+            long timeNanos,
+            int node,
+            PeerId peer,
+            SessionKey key,
+            MachineInput input,
+            Outcome outcome,
+            @Nullable Configuration before,
+            Supplier<Map<String, List<Instance>>> session) {
+        this(
+                timeNanos,
+                node,
+                peer,
+                key,
+                Step.of(before == null ? outcome.next() : before, input, outcome),
+                before,
+                session);
+    }
+
+    public MachineInput input() {
+        return step.input();
+    }
+
+    public List<MachineEffect> effects() {
+        return step.effects();
+    }
+
+    public Outcome outcome() {
+        return step.outcome();
+    }
+
     /** The machine after the step. */
+    public MachineView machine() {
+        return step.after();
+    }
+
+    /** The same as a value. */
     public Configuration configuration() {
-        return outcome.next();
+        return machine().configuration();
     }
 
     public String state() {
-        return configuration().state().name();
+        return machine().state().name();
     }
 
     /** Whether the machine came into its state by this step. */
-    @SuppressWarnings("ReferenceEquality") // all machines of one actor share its states
     public boolean isArrival() {
-        return before == null || before.state() != configuration().state();
+        return before == null || before.stateNumber() != machine().stateNumber();
     }
 
     /** Whether the machine of a role came into a state by this step. */
@@ -60,7 +96,7 @@ public record SessionStep(
 
     /** Whether a witness tells that its cabal has refused a lock. */
     public boolean isRefusal() {
-        List<MachineEffect> effects = outcome.effects();
+        List<MachineEffect> effects = effects();
         for (int i = 0; i < effects.size(); i++) {
             if (effects.get(i) instanceof MachineEffect.Send send
                     && send.message().name().equals(LOCK_RESULT)

@@ -3,7 +3,7 @@ package io.omerta.sim.network.session.check;
 import io.omerta.protocol.explore.PropertyScope;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.StateModel;
-import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.machine.PropertySpec;
 import io.omerta.protocol.wire.Value;
 import java.util.List;
@@ -50,15 +50,11 @@ final class Sight {
                 .andOn(Interest.Occasion.FIRST_STEP);
     }
 
-    @SuppressWarnings("ReferenceEquality") // a step that changes nothing leaves the same object
     boolean isTouchedBy(SessionStep step) {
-        Configuration before = step.before();
-        Configuration after = step.configuration();
+        MachineView before = step.before();
+        MachineView after = step.machine();
         if (before == null || reads.isOfEverything()) {
             return true;
-        }
-        if (before == after) {
-            return false;
         }
         for (int variable : variables) {
             if (!Value.areEqual(before.variable(variable), after.variable(variable))) {

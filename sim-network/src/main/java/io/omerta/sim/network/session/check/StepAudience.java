@@ -1,10 +1,10 @@
 package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.language.model.ActorModel;
-import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
-import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.MachineView;
+import io.omerta.protocol.machine.Step;
 import io.omerta.sim.network.session.check.Interest.Occasion;
 import java.util.List;
 import java.util.function.Predicate;
@@ -29,6 +29,7 @@ public final class StepAudience {
     /** Places of the variables that anybody looks at, and who does. */
     private final int[] variables;
 
+    private final long bitsOfVariables;
     private final long[] onVariable;
     private final String[] messages;
     private final long[] onMessage;
@@ -62,6 +63,7 @@ public final class StepAudience {
         this.variables = IntStream.range(0, byPlace.length)
                 .filter(place -> byPlace[place] != 0)
                 .toArray();
+        this.bitsOfVariables = IntStream.of(variables).mapToLong(Step::bitOf).reduce(0, (a, b) -> a | b);
         this.onVariable =
                 IntStream.of(variables).mapToLong(place -> byPlace[place]).toArray();
         this.messages = interests.stream()
@@ -90,14 +92,15 @@ public final class StepAudience {
      * A bit for each watcher that wants to see a step.
      *
      * @param before null if the machine had not begun
+     * @param assigned as {@link Step#assigned}, since then
      */
     @SuppressWarnings("ReferenceEquality") // names of messages are interned
-    long of(@Nullable Configuration before, MachineInput input, Outcome outcome) {
-        long bits = always | ofChange(before, outcome.next());
-        if (input instanceof MachineInput.Triggered) {
+    long of(@Nullable MachineView before, long assigned, Step step) {
+        long bits = always | ofChange(before, assigned, step.after());
+        if (step.input() instanceof MachineInput.Triggered) {
             bits |= onTrigger;
         }
-        List<MachineEffect> effects = outcome.effects();
+        List<MachineEffect> effects = step.effects();
         for (int i = 0; i < effects.size(); i++) {
             if (effects.get(i) instanceof MachineEffect.Send send) {
                 for (int message = 0; message < messages.length; message++) {
@@ -111,15 +114,15 @@ public final class StepAudience {
     }
 
     @SuppressWarnings("ReferenceEquality") // what a step leaves alone stays the same object
-    private long ofChange(@Nullable Configuration before, Configuration after) {
+    private long ofChange(@Nullable MachineView before, long assigned, MachineView after) {
         if (before == null) {
             return onFirstStep | onArrival[after.stateNumber()];
         }
         long bits = 0;
-        if (before != after) {
-            if (before.stateNumber() != after.stateNumber()) {
-                bits = onDeparture[before.stateNumber()] | onArrival[after.stateNumber()];
-            }
+        if (before.stateNumber() != after.stateNumber()) {
+            bits = onDeparture[before.stateNumber()] | onArrival[after.stateNumber()];
+        }
+        if ((assigned & bitsOfVariables) != 0) {
             for (int i = 0; i < variables.length; i++) {
                 if (before.variable(variables[i]) != after.variable(variables[i])) {
                     bits |= onVariable[i];

@@ -30,7 +30,7 @@ public final class StepsHold implements SessionCheck {
 
     @Override
     public void stepped(SessionStep step) {
-        List<MachineEffect> effects = step.outcome().effects();
+        List<MachineEffect> effects = step.effects();
         for (int i = 0; i < effects.size(); i++) {
             if (effects.get(i) instanceof MachineEffect.Faulted faulted) {
                 findings.expect(false, step.timeNanos(), () -> step + ": " + faulted.fault());

@@ -2,11 +2,10 @@ package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.VariableModel;
-import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.wire.Value;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A variable that machines of several actors have by one name. Its place is looked for once for each actor. */
 final class Variable {
@@ -21,21 +20,20 @@ final class Variable {
     }
 
     /** Its value, absent if it has none or there is no such variable. */
-    Value in(Configuration machine) {
+    Value in(MachineView machine) {
         int place = place(machine.actor());
         return place == NONE ? Value.Absent.INSTANCE : machine.variable(place);
     }
 
     /** Whether a step changed it. */
-    @SuppressWarnings("ReferenceEquality") // a step that changes nothing leaves the same object
     boolean isSetBy(SessionStep step) {
-        @Nullable Configuration before = step.before();
-        if (before == null || before == step.configuration()) {
-            return before == null;
+        MachineView before = step.before();
+        if (before == null) {
+            return true;
         }
         int place = place(before.actor());
         return place != NONE
-                && !Value.areEqual(before.variable(place), step.configuration().variable(place));
+                && !Value.areEqual(before.variable(place), step.machine().variable(place));
     }
 
     @SuppressWarnings("ReferenceEquality") // all machines of one actor share its model

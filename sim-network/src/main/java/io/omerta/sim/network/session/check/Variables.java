@@ -1,6 +1,6 @@
 package io.omerta.sim.network.session.check;
 
-import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.wire.Value;
 
 /** Finds variables of a machine by name. */
@@ -8,11 +8,11 @@ public final class Variables {
     private Variables() {}
 
     /** The value of a variable, absent if it has none or there is no such variable. */
-    public static Value of(Configuration configuration, String name) {
-        return configuration.variable(name);
+    public static Value of(MachineView machine, String name) {
+        return machine.variable(name);
     }
 
-    static boolean isTrue(Configuration configuration, String name) {
-        return of(configuration, name) instanceof Value.Bool bool && bool.value();
+    static boolean isTrue(MachineView machine, String name) {
+        return of(machine, name) instanceof Value.Bool bool && bool.value();
     }
 }

@@ -5,11 +5,15 @@ import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.check.ImportSource;
 import io.omerta.protocol.language.source.Source;
 import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.Execution;
 import io.omerta.protocol.machine.Instance;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.RunningMachine;
+import io.omerta.protocol.machine.Step;
+import io.omerta.protocol.machine.Stepper;
 import io.omerta.protocol.machine.Surroundings;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.SessionKey;
@@ -206,16 +210,16 @@ final class Cases {
 
     private static SessionStep step(
             SessionBook book, int node, long second, SessionKey key, MachineSpec machine, MachineInput input) {
-        Outcome outcome = machine.step(machine.initial(), input, unasked());
+        Step step = new Stepper(Execution.ADAPTIVE).step(new RunningMachine(machine), input, unasked());
         List<SessionStep> shown = new ArrayList<>();
         StepWatcher watcher = new StepWatcher() {
             @Override
-            public void stepped(SessionStep step) {
-                shown.add(step);
+            public void stepped(SessionStep seen) {
+                shown.add(seen);
             }
         };
         StepAudience audience = new StepAudience(List.of(watcher), key.transaction(), machine.model(), false);
-        if (!book.entry(node, peer(node), key).file(second * SECOND, input, outcome, audience)) {
+        if (!book.entry(node, peer(node), key).file(second * SECOND, step, audience)) {
             throw new AssertionError("the machine is still in its initial state");
         }
         return shown.get(0);
