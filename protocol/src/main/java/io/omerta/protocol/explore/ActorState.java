@@ -1,6 +1,7 @@
 package io.omerta.protocol.explore;
 
 import io.omerta.protocol.language.model.StateModel;
+import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.Instance;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,15 @@ final class ActorState {
     /** By kind and number of the input. */
     final ReactionTable reactions = new ReactionTable();
 
+    /** Whether any of them depends on the clock. */
+    boolean readsClock;
+
+    /** Whether it may rest as it is, because nothing has happened to it. */
+    boolean isBeginning;
+
+    /** What becomes of it if it is left alone; null before anybody has looked. */
+    TimeoutLiveness.@Nullable Rest rest;
+
     /** Whether what must hold of a member by itself has been found to hold; of a liar nothing must. */
     boolean sound;
 
@@ -57,7 +67,7 @@ final class ActorState {
         this.armed = configuration.armedTimers();
         this.sound = member.byzantine();
         this.configuration = configuration;
-        this.state = configuration.actor().states().indexOf(configuration.state());
+        this.state = configuration.stateNumber();
         this.waiting = waiting;
         this.awaited = graph == null ? 0 : graph.awaited(state);
         this.instance = new Instance(member.peer(), configuration);
@@ -74,6 +84,11 @@ final class ActorState {
 
     /** Whether no transition leaves its state. */
     boolean isAtEnd() {
-        return configuration.actor().transitions().stream().noneMatch(transition -> transition.from() == state);
+        for (TransitionModel transition : configuration.actor().transitions()) {
+            if (transition.from() == state) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -123,13 +123,22 @@ final class Arrivals implements VainLetters.Tally {
         } else if (Moves.kind(move) == Moves.CALL) {
             StateSums.addCalls(sum, successors.once(move));
         }
+        boolean isLater = false;
         if (state.due != null) {
-            Due due = Successors.clock(state.due, move).after(reaction);
-            state.due.addTo(sum, -1);
-            due.addTo(sum, 1);
-            reactions.setClock(due);
+            long nowMillis = Moves.kind(move) == Moves.EXPIRE ? state.due.next() : state.due.nowMillis();
+            state.due.addChange(sum, nowMillis, reaction);
+            reactions.setClock(nowMillis);
+            isLater = nowMillis != state.due.nowMillis();
         }
-        return settle(parts, state, reaction.next(), taken, reaction.words(), state.faults.lies());
+        long changed = reaction.next() == reaction.before() ? 0 : 1L << reaction.next().place;
+        return settle(
+                parts,
+                state,
+                reaction.next(),
+                isLater ? Successors.EVERYBODY : changed,
+                taken,
+                reaction.words(),
+                state.faults.lies());
     }
 
     private boolean addFault(StateSums parts, SystemState state, long move) {
@@ -148,6 +157,7 @@ final class Arrivals implements VainLetters.Tally {
                 parts,
                 state,
                 state.actors[0],
+                state.faults.lies() == 1 ? Successors.EVERYBODY : 0,
                 isLost ? Moves.index(move) : NO_PLACE,
                 isLost ? Flight.empty() : sentByFault,
                 state.faults.lies() - 1);
@@ -157,9 +167,11 @@ final class Arrivals implements VainLetters.Tally {
      * Takes out of the sum what is in vain after a move. Whether a letter is left.
      *
      * @param moved a member as it is afterwards; all others stay as they were
+     * @param anew a bit for each member for whom a letter may be in vain that was not before
      * @param taken place of a letter of which one copy is gone
      */
-    private boolean settle(StateSums parts, SystemState state, ActorState moved, int taken, long[] sent, int lies) {
+    private boolean settle(
+            StateSums parts, SystemState state, ActorState moved, long anew, int taken, long[] sent, int lies) {
         long[] flight = state.letters;
         if (suspects.length < flight.length + sent.length) {
             suspects = new long[2 * (flight.length + sent.length)];
@@ -171,7 +183,8 @@ final class Arrivals implements VainLetters.Tally {
             if (Flight.copies(word) == 0) {
                 continue;
             }
-            if (vain.isSuspect(word, recipient(state, moved, word).awaited, lies)) {
+            if ((anew >>> Flight.to(word) & 1) != 0
+                    && vain.isSuspect(word, recipient(state, moved, word).awaited, lies)) {
                 suspects[size++] = word;
             } else {
                 isLeft = true;

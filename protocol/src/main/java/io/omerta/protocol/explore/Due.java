@@ -1,8 +1,5 @@
 package io.omerta.protocol.explore;
 
-import io.omerta.protocol.wire.StructuralHash;
-import java.util.Arrays;
-
 /** The clock, and when the timers that run are due: an immutable value. */
 final class Due {
     static final long NEVER = Long.MAX_VALUE;
@@ -10,23 +7,17 @@ final class Due {
     /** No timer runs. */
     static final Due NONE = new Due(Domains.NOW_MILLIS, new long[0]);
 
+    /** The key of no timer. */
+    private static final long CLOCK = -1;
+
     private final long nowMillis;
 
     /** For each timer that runs its {@link #key} and when it is due, in the order of the keys. */
     private final long[] timers;
 
-    private final long high;
-    private final long low;
-
     private Due(long nowMillis, long[] timers) {
         this.nowMillis = nowMillis;
         this.timers = timers;
-        StructuralHash hash = new StructuralHash().add(nowMillis);
-        for (long word : timers) {
-            hash.add(word);
-        }
-        this.high = hash.high();
-        this.low = hash.low();
     }
 
     private static long key(int member, int timer) {
@@ -69,7 +60,12 @@ final class Due {
         if (changed == 0) {
             return this;
         }
-        long[] next = new long[timers.length + 2 * Long.bitCount(reaction.startedTimers())];
+        long running = 0;
+        for (int at = 0; at < timers.length; at += 2) {
+            running |= timers[at] / Long.SIZE == reaction.next().place ? 1L << timers[at] : 0;
+        }
+        long[] next = new long
+                [timers.length + 2 * (Long.bitCount(reaction.startedTimers()) - Long.bitCount(running & changed))];
         int size = 0;
         int at = 0;
         for (long left = changed; left != 0; left &= left - 1) {
@@ -81,17 +77,43 @@ final class Due {
                     next[size++] = timers[at + 1];
                 }
             }
-            Long delayMillis = reaction.started().get(timer);
-            if (delayMillis != null) {
+            if (reaction.starts(timer)) {
                 next[size++] = key;
-                next[size++] = nowMillis + delayMillis;
+                next[size++] = nowMillis + reaction.delayMillis(timer);
             }
         }
         System.arraycopy(timers, at, next, size, timers.length - at);
-        return new Due(nowMillis, Arrays.copyOf(next, size + timers.length - at));
+        return new Due(nowMillis, next);
     }
 
-    void addTo(Sum sum, int times) {
-        sum.add(high, low, times);
+    /** Adds its fingerprint: the sum of those of the clock and of each timer. */
+    void addTo(Sum sum) {
+        sum.addPair(CLOCK, nowMillis, 1);
+        for (int at = 0; at < timers.length; at += 2) {
+            sum.addPair(timers[at], timers[at + 1], 1);
+        }
+    }
+
+    /**
+     * Adds by how much the fingerprint is another {@link #after} a reaction.
+     *
+     * @param atMillis the clock when the member reacts
+     */
+    void addChange(Sum sum, long atMillis, Reaction reaction) {
+        if (atMillis != nowMillis) {
+            sum.addPair(CLOCK, nowMillis, -1);
+            sum.addPair(CLOCK, atMillis, 1);
+        }
+        for (long left = reaction.startedTimers() | reaction.stopped(); left != 0; left &= left - 1) {
+            int timer = Long.numberOfTrailingZeros(left);
+            int member = reaction.next().place;
+            long was = of(member, timer);
+            if (was != NEVER) {
+                sum.addPair(key(member, timer), was, -1);
+            }
+            if (reaction.starts(timer)) {
+                sum.addPair(key(member, timer), atMillis + reaction.delayMillis(timer), 1);
+            }
+        }
     }
 }

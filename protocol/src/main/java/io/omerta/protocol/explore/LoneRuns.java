@@ -99,8 +99,8 @@ final class LoneRuns {
 
     private boolean take(Expiry expiry) {
         expiry.isTaken = true;
-        Outcome outcome =
-                actor.member.machine().step(expiry.before, new MachineInput.Expired(expiry.timer), expiry.surroundings);
+        Outcome outcome = reactions.step(
+                actor.member, expiry.before, new MachineInput.Expired(expiry.timer), expiry.surroundings);
         Map<Integer, Long> later = new TreeMap<>(expiry.moment.due());
         later.remove(expiry.timer);
         for (MachineEffect effect : outcome.effects()) {

@@ -3,9 +3,7 @@ package io.omerta.protocol.explore;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.machine.Fault;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param answers what its host was asked and answered
  * @param sent in order; only what its recipient would admit
  * @param moved transitions taken, in order
- * @param started timers, with their delays in milliseconds
+ * @param delaysMillis of the timers that it starts, in the order of their numbers. Never written to
  * @param stopped timers that no longer run and were not started, a bit for each
  * @param fault what was undone, or null
  * @param notAwaited name of a message that no state awaits any more, or null
@@ -36,7 +34,7 @@ record Reaction(
         List<Answer> answers,
         List<Letter> sent,
         List<TransitionModel> moved,
-        Map<Integer, Long> started,
+        long[] delaysMillis,
         long stopped,
         @Nullable Fault fault,
         @Nullable String notAwaited,
@@ -51,7 +49,15 @@ record Reaction(
         answers = List.copyOf(answers);
         sent = List.copyOf(sent);
         moved = List.copyOf(moved);
-        started = Collections.unmodifiableMap(started);
         misaddressed = List.copyOf(misaddressed);
+    }
+
+    boolean starts(int timer) {
+        return (startedTimers >>> timer & 1) != 0;
+    }
+
+    /** Of a timer that it {@link #starts}. */
+    long delayMillis(int timer) {
+        return delaysMillis[Long.bitCount(startedTimers & ((1L << timer) - 1))];
     }
 }

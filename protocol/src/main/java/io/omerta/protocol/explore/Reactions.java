@@ -4,10 +4,12 @@ import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.Drop;
+import io.omerta.protocol.machine.Execution;
 import io.omerta.protocol.machine.Fault;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.Stepper;
 import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructuralHash;
@@ -29,6 +31,8 @@ final class Reactions {
     private static final int MOMENT_SHIFT = 34;
     private static final Answer[] NO_ANSWERS = {};
 
+    private static final long[] NO_DELAYS = {};
+
     private record ActorKey(int place, int drawn, Fingerprint configuration) {}
 
     private record LetterKey(int from, int to, Fingerprint body) {}
@@ -42,11 +46,14 @@ final class Reactions {
     private final Map<String, Integer> kinds = new LinkedHashMap<>();
     private final StructuralHash hash = new StructuralHash();
 
+    private final Stepper stepper = new Stepper(Execution.ADAPTIVE);
     private final Map<Long, Integer> moments = new LinkedHashMap<>();
     private long nowMillis = Domains.NOW_MILLIS;
 
-    /** Number of the moment on the clock, as a part of the number of an input. */
+    /** What {@link #moment()} gave last, and for which time. */
     private long moment;
+
+    private long numberedMillis = -1;
 
     /** Reactions so far. */
     private int count;
@@ -63,7 +70,6 @@ final class Reactions {
         this.terms = terms;
         this.host = host;
         this.graphs = graphs;
-        moments.put(nowMillis, 0);
         messages.forEach(message -> kinds.put(message.name(), kinds.size()));
     }
 
@@ -174,24 +180,42 @@ final class Reactions {
 
     /** Sets the clock that machines see from now on, if there is one. */
     void setClock(@Nullable Due due) {
-        if (due != null && due.nowMillis() != nowMillis) {
+        if (due != null) {
             nowMillis = due.nowMillis();
-            moment = (long) moments.computeIfAbsent(nowMillis, unknown -> moments.size()) << MOMENT_SHIFT;
         }
     }
 
+    void setClock(long millis) {
+        nowMillis = millis;
+    }
+
+    /** Number of the moment on the clock, as a part of the number of an input; never 0. */
+    private long moment() {
+        if (numberedMillis != nowMillis) {
+            numberedMillis = nowMillis;
+            moment = (moments.computeIfAbsent(nowMillis, unknown -> moments.size()) + 1L) << MOMENT_SHIFT;
+        }
+        return moment;
+    }
+
+    /** A step that has not looked at the clock is the same at all times. */
     private @Nullable Reaction known(ActorState actor, long input) {
-        int number = actor.reactions.get(input | moment);
+        int number = actor.reactions.get(input);
+        if (number == ReactionTable.UNKNOWN && actor.readsClock) {
+            number = actor.reactions.get(input | moment());
+        }
         return number == ReactionTable.UNKNOWN ? null : numbered[number];
     }
 
     private Reaction steps(ActorState actor, long key, MachineInput input) {
         ChosenSurroundings surroundings = surroundings(actor.member, actor.drawn, nowMillis);
         int first = count;
+        boolean isOfMoment = false;
         Reaction reaction;
         do {
-            Outcome outcome = actor.member.machine().step(actor.configuration, input, surroundings);
+            Outcome outcome = step(actor.member, actor.configuration, input, surroundings);
             ActorState next = actor(actor.member, outcome.next(), surroundings.drawn());
+            isOfMoment |= surroundings.wasClockRead();
             List<Answer> answers = List.copyOf(surroundings.answers());
             reaction = reaction(actor, next, outcome, answers, !surroundings.advance());
             if (count == numbered.length) {
@@ -199,8 +223,14 @@ final class Reactions {
             }
             numbered[count++] = reaction;
         } while (!reaction.isLast());
-        actor.reactions.put(key | moment, first);
+        actor.reactions.put(isOfMoment ? key | moment() : key, first);
+        actor.readsClock |= isOfMoment;
         return numbered[first];
+    }
+
+    /** Takes a step, and does not remember it. */
+    Outcome step(Member member, Configuration from, MachineInput input, ChosenSurroundings surroundings) {
+        return stepper.step(member.machine(), from, input, surroundings);
     }
 
     /** Surroundings of one step at a time of the clock. */
@@ -245,7 +275,9 @@ final class Reactions {
                 answers,
                 sent,
                 moved,
-                started,
+                started.isEmpty()
+                        ? NO_DELAYS
+                        : started.values().stream().mapToLong(Long::longValue).toArray(),
                 actor.armed & ~next.armed,
                 fault,
                 notAwaited,

@@ -77,7 +77,7 @@ final class StateSums {
         sum.add(CRASH, state.faults.crashes());
         sum.add(LIE, state.faults.lies());
         if (state.due != null) {
-            state.due.addTo(sum, 1);
+            state.due.addTo(sum);
         }
     }
 
@@ -89,15 +89,14 @@ final class StateSums {
 
     private void addActor(Sum sum, ActorState actor, int times) {
         if (!actors.knows(actor.number)) {
-            actors.put(actor.number, terms == null ? of(Part.ACTOR, actor.number) : terms.of(actor, Naming.OWN));
+            actors.put(actor.number, terms == null ? of(Part.ACTOR, actor.number) : terms.of(actor));
         }
         actors.addTo(sum, actor.number, times);
     }
 
     void addLetter(Sum sum, int letter, int times) {
         if (!letters.knows(letter)) {
-            letters.put(
-                    letter, terms == null ? of(Part.LETTER, letter) : terms.of(reactions.letter(letter), Naming.OWN));
+            letters.put(letter, terms == null ? of(Part.LETTER, letter) : terms.of(reactions.letter(letter)));
         }
         letters.addTo(sum, letter, times);
     }

@@ -1,11 +1,17 @@
 package io.omerta.protocol.explore;
 
 import io.omerta.protocol.wire.Fingerprint;
+import io.omerta.protocol.wire.StructuralHash;
 
 /** A sum of fingerprints, half by half: the fingerprint of a bag, from which parts can be taken out again. */
 final class Sum {
+    /** Sets pairs apart from other parts. */
+    private static final long PAIR = -1;
+
     long high;
     long low;
+
+    private final StructuralHash part = new StructuralHash();
 
     void set(long newHigh, long newLow) {
         high = newHigh;
@@ -19,6 +25,12 @@ final class Sum {
     }
 
     void add(Fingerprint part, int times) {
+        add(part.high(), part.low(), times);
+    }
+
+    /** Adds the fingerprint of two numbers. */
+    void addPair(long first, long second, int times) {
+        part.clear().add(PAIR).add(first).add(second);
         add(part.high(), part.low(), times);
     }
 

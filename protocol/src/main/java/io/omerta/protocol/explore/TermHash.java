@@ -35,10 +35,15 @@ final class TermHash {
     /** Hashes are of values with hashes and signatures in them: each is looked into once. */
     private final Map<Hash, PartHashes> digests = new LinkedHashMap<>();
 
+    /** By place of the member and slot, the last variable that was looked into under everybody's own name. */
+    private final @Nullable Variable[][] recent;
+
+    private record Variable(Value value, long high, long low) {}
+
     /** What is known of one part: the members that it tells of, a bit for each, and its fingerprints by naming of these. */
     private static final class PartHashes {
         private final long members;
-        private final Map<Long, Fingerprint> known = new LinkedHashMap<>();
+        private @Nullable Map<Long, Fingerprint> earlier;
         private long lastNaming;
         private @Nullable Fingerprint last;
 
@@ -48,24 +53,46 @@ final class TermHash {
 
         Fingerprint under(long naming, Consumer<StructuralHash> content) {
             long local = Naming.of(naming, members);
-            Fingerprint fingerprint = local == lastNaming ? last : null;
-            if (fingerprint == null) {
-                fingerprint = known.computeIfAbsent(local, unknown -> {
-                    StructuralHash hash = new StructuralHash();
-                    content.accept(hash);
-                    return new Fingerprint(hash.high(), hash.low());
-                });
-                lastNaming = local;
-                last = fingerprint;
+            Fingerprint fingerprint = last;
+            if (fingerprint != null && local != lastNaming) {
+                if (earlier == null) {
+                    earlier = new LinkedHashMap<>();
+                }
+                earlier.putIfAbsent(lastNaming, fingerprint);
+                fingerprint = earlier.get(local);
             }
+            if (fingerprint == null) {
+                fingerprint = of(content);
+            }
+            lastNaming = local;
+            last = fingerprint;
             return fingerprint;
         }
+    }
+
+    private static Fingerprint of(Consumer<StructuralHash> content) {
+        StructuralHash hash = new StructuralHash();
+        content.accept(hash);
+        return new Fingerprint(hash.high(), hash.low());
     }
 
     TermHash(Session session, SymbolicTerms terms, ListOrder order) {
         this.session = session;
         this.terms = terms;
         this.order = order;
+        this.recent = session.members().stream()
+                .map(member -> new Variable[member.machine().model().variables().size()])
+                .toArray(Variable[][]::new);
+    }
+
+    /** Under everybody's own name, for a caller that remembers it. */
+    Fingerprint of(ActorState actor) {
+        return of(hash -> add(hash, actor, Naming.OWN));
+    }
+
+    /** Likewise. */
+    Fingerprint of(Letter letter) {
+        return of(hash -> add(hash, letter, Naming.OWN));
     }
 
     Fingerprint of(ActorState actor, long naming) {
@@ -111,16 +138,34 @@ final class TermHash {
         Configuration configuration = actor.configuration;
         hash.add(Naming.name(naming, actor.member.place()))
                 .add(new Text(actor.member.role()))
-                .add(new Text(actor.state().name()))
-                .add(actor.drawn);
-        for (int timer = 0; timer < Long.SIZE; timer++) {
-            hash.add((configuration.isArmed(timer) ? 1 : 0) + (configuration.isExpired(timer) ? 2 : 0));
+                .add(actor.state)
+                .add(actor.drawn)
+                .add(configuration.armedTimers())
+                .add(configuration.expiredTimers());
+        for (int slot = 0; slot < recent[actor.place].length; slot++) {
+            Variable variable = variable(actor, slot, naming);
+            hash.add(variable.high).add(variable.low);
         }
-        configuration.variables().forEach(value -> add(hash, value, naming));
         for (Configuration.Waiting waiting : configuration.waiting()) {
             add(hash, waiting.sender(), naming);
             add(hash, waiting.body(), naming);
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // what a step leaves alone stays the same object
+    private Variable variable(ActorState actor, int slot, long naming) {
+        Value value = actor.configuration.variable(slot);
+        Variable known = recent[actor.place][slot];
+        if (naming == Naming.OWN && known != null && known.value == value) {
+            return known;
+        }
+        StructuralHash hash = new StructuralHash();
+        add(hash, value, naming);
+        Variable variable = new Variable(value, hash.high(), hash.low());
+        if (naming == Naming.OWN) {
+            recent[actor.place][slot] = variable;
+        }
+        return variable;
     }
 
     private void add(StructuralHash hash, Value value, long naming) {
@@ -138,7 +183,9 @@ final class TermHash {
             addList(hash, list, naming);
         } else if (value instanceof Struct struct) {
             hash.add(new Text(struct.shape().name()));
-            struct.values().forEach(part -> add(hash, part, naming));
+            for (int i = 0; i < struct.size(); i++) {
+                add(hash, struct.get(i), naming);
+            }
         } else if (value instanceof ValueMap map) {
             hash.add(map.size());
             map.keys().forEach(part -> add(hash, part, naming));

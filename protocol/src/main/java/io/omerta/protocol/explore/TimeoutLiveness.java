@@ -1,10 +1,6 @@
 package io.omerta.protocol.explore;
 
 import io.omerta.protocol.language.model.StateModel;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Set;
 
 /**
  * Whether members come to rest by their timers alone: what is left to them if the network loses everything from now on. A
@@ -29,12 +25,6 @@ final class TimeoutLiveness {
 
     private final Reactions reactions;
 
-    /** By number of the state; absent if it was not looked at yet. */
-    private final Map<Integer, Rest> rests = new LinkedHashMap<>();
-
-    /** Numbers of states in which members may rest because nothing has happened to them. */
-    private final Set<Integer> beginnings = new LinkedHashSet<>();
-
     private int expiriesMax = EXPIRIES_MAX;
 
     TimeoutLiveness(Reactions reactions) {
@@ -42,11 +32,11 @@ final class TimeoutLiveness {
     }
 
     void addBeginning(ActorState actor) {
-        beginnings.add(actor.number);
+        actor.isBeginning = true;
     }
 
     boolean isAtRest(ActorState actor) {
-        return isRest(actor.state()) || beginnings.contains(actor.number);
+        return isRest(actor.state()) || actor.isBeginning;
     }
 
     static boolean isRest(StateModel state) {
@@ -54,9 +44,11 @@ final class TimeoutLiveness {
     }
 
     Rest of(ActorState actor) {
-        Rest rest = rests.computeIfAbsent(
-                actor.number,
-                unseen -> isAtRest(actor) ? Rest.COMES : new LoneRuns(reactions, actor).rest(expiriesMax));
+        Rest rest = actor.rest;
+        if (rest == null) {
+            rest = isAtRest(actor) ? Rest.COMES : new LoneRuns(reactions, actor).rest(expiriesMax);
+            actor.rest = rest;
+        }
         if (rest == Rest.UNKNOWN) {
             expiriesMax = EXPIRIES_AFTER_UNKNOWN_MAX;
         }

@@ -121,6 +121,11 @@ public final class Configuration implements MachineView {
         return armed;
     }
 
+    /** The timers that ran out and could not fire yet, a bit for each. */
+    public long expiredTimers() {
+        return expired;
+    }
+
     /** Whether a timer ran out and could not fire yet. */
     public boolean isExpired(int timer) {
         return (expired >>> timer & 1) != 0;

@@ -56,7 +56,7 @@ public final class Signature extends Words {
 
     @Override
     public int hashCode() {
-        return mixed();
+        return mixed() ^ Long.hashCode(w4);
     }
 
     @Override

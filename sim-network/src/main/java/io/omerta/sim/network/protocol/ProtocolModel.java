@@ -4,9 +4,11 @@ import io.omerta.protocol.crypto.SimulatedHasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.Execution;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.Stepper;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.PeerId;
@@ -45,6 +47,7 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
 
     private static final int PLACE_BITS = 26;
 
+    private final Stepper stepper = new Stepper(Execution.ADAPTIVE);
     private final ProtocolSpec spec;
     private final Network network;
     private final EventKernel kernel;
@@ -205,7 +208,8 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
 
     private void step(Member member, MachineInput input) {
         Configuration before = member.configuration;
-        Outcome outcome = member.machine.step(
+        Outcome outcome = stepper.step(
+                member.machine,
                 before,
                 input,
                 new MemberSurroundings(member, parties, network.clockNanos(member.node), secrets[member.node]));
