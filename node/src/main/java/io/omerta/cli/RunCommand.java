@@ -122,7 +122,7 @@ final class RunCommand implements Callable<Integer>, SharedCommand {
             Scenario scenario, BuildInfo build, CancellationToken cancellation, @Nullable EventExport export) {
         List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            return ScenarioRun.run(
+            return ScenarioRun.runChecked(
                     scenario,
                     runOptions
                             .context(

@@ -68,6 +68,11 @@ public final class ScenarioRun {
      */
     public static RunOutcome run(Scenario scenario, RunContext context) {
         UnmeasuredMetric.refuse(scenario);
+        return runChecked(scenario, context);
+    }
+
+    /** The same for a scenario that has passed {@link UnmeasuredMetric#refuse(Scenario)}, which builds its whole network. */
+    public static RunOutcome runChecked(Scenario scenario, RunContext context) {
         ScenarioRun run = new ScenarioRun(scenario, context);
         run.runParts();
         return run.outcome();
