@@ -102,8 +102,12 @@ public final class HeldFunds {
 
     /** Micro-credits of a consumer that are held for those sessions, or were charged by them; at most what fits. */
     public long micros(PeerId consumer, Predicate<Hash> sessions, long nowMillis) {
+        TreeMap<Hash, Held> held = byConsumer.get(consumer);
+        if (held == null) {
+            return 0;
+        }
         long micros = 0;
-        for (var entry : byConsumer.getOrDefault(consumer, new TreeMap<>()).entrySet()) {
+        for (var entry : held.entrySet()) {
             if (sessions.test(entry.getKey())) {
                 micros += Math.min(entry.getValue().micros(nowMillis), Long.MAX_VALUE - micros);
             }

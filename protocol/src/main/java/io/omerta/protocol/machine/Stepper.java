@@ -309,11 +309,11 @@ public final class Stepper {
     }
 
     private List<Value> arguments(State.Composition composition) {
-        List<Value> arguments = new ArrayList<>(composition.arguments().length);
-        for (Node argument : composition.arguments()) {
-            arguments.add(argument.present(frame));
+        Value[] arguments = new Value[composition.arguments().length];
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = composition.arguments()[i].present(frame);
         }
-        return arguments;
+        return List.of(arguments);
     }
 
     /** Keeps a message for a later state (4.6). */

@@ -29,6 +29,7 @@ import io.omerta.protocol.wire.StructuralHash;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,9 @@ public final class SessionHost implements Machine {
 
     /** What an envelope adds to a body, at most. */
     private static final int ENVELOPE_BYTES = 1024;
+
+    /** By the number of the timer. */
+    private static final List<MachineInput> EXPIRIES = IntStream.range(0, Long.SIZE).<MachineInput>mapToObj(MachineInput.Expired::new).toList();
 
     private static final int NOWHERE = Integer.MIN_VALUE;
 
@@ -309,7 +313,7 @@ public final class SessionHost implements Machine {
         if (session == null || !session.disarm(timer)) {
             observer.refused(SessionRefusal.NO_TIMER, Long.toString(name));
         } else {
-            step(turn, session, new MachineInput.Expired(timer));
+            step(turn, session, EXPIRIES.get(timer));
         }
     }
 

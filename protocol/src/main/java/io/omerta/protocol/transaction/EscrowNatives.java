@@ -128,7 +128,7 @@ public final class EscrowNatives {
      */
     private long reserved(NativeCall at, List<Block> blocks, Hash session) {
         PeerId owner = blocks.get(0).owner();
-        Map<Hash, SessionCost> recorded = funds.costs(blocks, at.nowMillis()).orElse(new TreeMap<>());
+        Map<Hash, SessionCost> recorded = funds.costs(blocks, at.nowMillis()).orElseGet(TreeMap::new);
         Predicate<Hash> counts = other -> !other.equals(session) && !recorded.containsKey(other);
         Map<Hash, Long> heard = knowledge.lockedMicros(owner);
         HeldFunds held = at.chain().held();

@@ -55,10 +55,11 @@ public final class NoHonestCondemned implements SessionCheck {
         if (send.body().get(field) instanceof Hash voted) {
             Hash first =
                     votes.putIfAbsent(new Ballot(step.node(), field, step.key().session()), voted);
-            findings.expect(
-                    first == null || first.equals(voted),
-                    step.timeNanos(),
-                    () -> step + " votes for " + voted + ", and did for " + first);
+            if (first == null || first.equals(voted)) {
+                findings.held(1);
+            } else {
+                findings.expect(false, step.timeNanos(), () -> step + " votes for " + voted + ", and did for " + first);
+            }
         }
     }
 
