@@ -52,7 +52,9 @@ public final class SessionHost implements Machine {
     private static final int ENVELOPE_BYTES = 1024;
 
     /** By the number of the timer. */
-    private static final List<MachineInput> EXPIRIES = IntStream.range(0, Long.SIZE).<MachineInput>mapToObj(MachineInput.Expired::new).toList();
+    private static final List<MachineInput> EXPIRIES = IntStream.range(0, Long.SIZE)
+            .<MachineInput>mapToObj(MachineInput.Expired::new)
+            .toList();
 
     private static final int NOWHERE = Integer.MIN_VALUE;
 

@@ -11,6 +11,7 @@ import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.protocol.session.SessionHost;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ final class CurrentKnowledge implements PeerKnowledge {
 
     private final SessionPopulation population;
     private final @Nullable SessionHost[] hosts;
+    private final Map<PeerId, SessionHost> ofFurtherIdentities = new LinkedHashMap<>();
     private final Map<Hash, List<Block>> read = new RecentlyUsed<>(CHAINS_REMEMBERED);
 
     CurrentKnowledge(SessionPopulation population) {
@@ -35,9 +37,14 @@ final class CurrentKnowledge implements PeerKnowledge {
         this.hosts = new SessionHost[population.nodes()];
     }
 
-    /** From now on a node is what this host runs. */
-    void runs(int node, SessionHost host) {
-        hosts[node] = host;
+    /** From now on an identity is what this host runs. */
+    void runs(Self self, SessionHost host) {
+        PeerId peer = self.identity().peerId();
+        if (population.known(peer).isPresent()) {
+            hosts[self.node()] = host;
+        } else {
+            ofFurtherIdentities.put(peer, host);
+        }
     }
 
     /** The chain of a node as it is now. */
@@ -47,8 +54,10 @@ final class CurrentKnowledge implements PeerKnowledge {
     }
 
     private Optional<Chain> chain(PeerId peer) {
-        OptionalInt node = population.address(peer);
-        return node.isEmpty() ? Optional.empty() : Optional.of(chain(node.getAsInt()));
+        OptionalInt node = population.known(peer);
+        return node.isEmpty()
+                ? Optional.ofNullable(ofFurtherIdentities.get(peer)).map(SessionHost::chain)
+                : Optional.of(chain(node.getAsInt()));
     }
 
     /** All blocks up to one; the same list again as long as it is remembered. */

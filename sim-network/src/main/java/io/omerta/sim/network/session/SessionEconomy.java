@@ -45,9 +45,9 @@ public final class SessionEconomy {
         return trust;
     }
 
-    /** What a peer was ever given or paid, micro-credits. */
+    /** What a peer was ever given or paid, micro-credits. A node's further identities have none of what it earns. */
     long incomeMicros(PeerId peer) {
-        OptionalInt node = population.address(peer);
+        OptionalInt node = population.known(peer);
         return population.incomeMicros(peer) + (node.isEmpty() ? 0 : paidMicros[node.getAsInt()]);
     }
 

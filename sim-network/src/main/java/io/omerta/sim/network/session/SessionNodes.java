@@ -133,9 +133,7 @@ final class SessionNodes implements MachineFactory {
                         senses.apply(natives),
                         limits),
                 observer);
-        if (self.identity().equals(population.identity(self.node()))) {
-            chains.runs(self.node(), host);
-        }
+        chains.runs(self, host);
         return host;
     }
 
