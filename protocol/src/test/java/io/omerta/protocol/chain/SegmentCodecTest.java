@@ -42,6 +42,18 @@ class SegmentCodecTest {
     }
 
     @Test
+    void anEncodingThatIsMadeLongerIsThatOfTheLongerSegment() {
+        ChainSegment longer = chain.page(0, 5);
+        for (int last = 0; last < 5; last++) {
+            ByteString earlier = ByteString.of(ChainSegment.CODEC.encode(chain.page(0, last)));
+            assertArrayEquals(
+                    ChainSegment.CODEC.encode(longer),
+                    ChainSegment.encodeLonger(earlier, last + 1, longer.blocks())
+                            .toByteArray());
+        }
+    }
+
+    @Test
     void segmentSurvivesATripOverTheWire() {
         ChainSegment segment = chain.page(1, 5);
         assertEquals(segment, Neighbours.read(ChainSegment.CODEC, ChainSegment.CODEC.encode(segment)));
