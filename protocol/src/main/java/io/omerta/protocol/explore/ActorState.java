@@ -1,7 +1,6 @@
 package io.omerta.protocol.explore;
 
 import io.omerta.protocol.language.model.StateModel;
-import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.Instance;
 import org.jspecify.annotations.Nullable;
@@ -84,11 +83,6 @@ final class ActorState {
 
     /** Whether no transition leaves its state. */
     boolean isAtEnd() {
-        for (TransitionModel transition : configuration.actor().transitions()) {
-            if (transition.from() == state) {
-                return false;
-            }
-        }
-        return true;
+        return configuration.actor().transitions().stream().noneMatch(transition -> transition.from() == state);
     }
 }

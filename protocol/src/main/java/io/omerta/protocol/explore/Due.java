@@ -1,5 +1,7 @@
 package io.omerta.protocol.explore;
 
+import java.util.Arrays;
+
 /** The clock, and when the timers that run are due: an immutable value. */
 final class Due {
     static final long NEVER = Long.MAX_VALUE;
@@ -60,12 +62,7 @@ final class Due {
         if (changed == 0) {
             return this;
         }
-        long running = 0;
-        for (int at = 0; at < timers.length; at += 2) {
-            running |= timers[at] / Long.SIZE == reaction.next().place ? 1L << timers[at] : 0;
-        }
-        long[] next = new long
-                [timers.length + 2 * (Long.bitCount(reaction.startedTimers()) - Long.bitCount(running & changed))];
+        long[] next = new long[timers.length + 2 * Long.bitCount(reaction.startedTimers())];
         int size = 0;
         int at = 0;
         for (long left = changed; left != 0; left &= left - 1) {
@@ -83,7 +80,7 @@ final class Due {
             }
         }
         System.arraycopy(timers, at, next, size, timers.length - at);
-        return new Due(nowMillis, next);
+        return new Due(nowMillis, Arrays.copyOf(next, size + timers.length - at));
     }
 
     /** Adds its fingerprint: the sum of those of the clock and of each timer. */

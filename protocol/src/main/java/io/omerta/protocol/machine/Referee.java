@@ -12,18 +12,10 @@ public final class Referee {
     }
 
     /**
-     * See {@link MachineSpec#step}; the surroundings are asked each question once.
+     * See {@link Stepper#step(RunningMachine, MachineInput, Surroundings)}; the surroundings are asked each question once.
      *
      * @throws IllegalStateException if the two differ, which is a defect of this program
      */
-    public Outcome step(MachineSpec machine, Configuration from, MachineInput input, Surroundings surroundings) {
-        RecordingSurroundings recording = new RecordingSurroundings(surroundings);
-        Outcome outcome = player.step(machine, from, input, recording);
-        judge(machine, from, input, recording.exchanges(), outcome);
-        return outcome;
-    }
-
-    /** The same in place, see {@link Stepper#step(RunningMachine, MachineInput, Surroundings)}. */
     public TakenStep step(RunningMachine machine, MachineInput input, Surroundings surroundings) {
         // A copy, so that the player writes into the machine's own variables as it does when nobody compares.
         Configuration from = machine.copy();

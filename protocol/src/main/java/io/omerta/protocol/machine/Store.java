@@ -33,8 +33,7 @@ final class Store {
         assigned = 0;
     }
 
-    @SuppressWarnings(
-            "ReferenceEquality") // it spares a copy, and a step that changes nothing leaves the same configuration
+    @SuppressWarnings("ReferenceEquality") // a step that changes nothing leaves the same configuration
     void assign(int slot, Value value) {
         Value old = values[slot];
         if (old == value) {

@@ -29,7 +29,7 @@ public final class CanonicalEncoder {
 
     /** Appends the encoding of a value. */
     public CanonicalEncoder append(Value value) {
-        reserve(value instanceof Words words ? words.encodedBytes() : value.encodedBytes());
+        reserve(value.encodedBytes());
         write(value);
         return this;
     }

@@ -68,8 +68,8 @@ class GeneratedCodeTest {
         MachineSpec machine = machine("total = 0\n" + "total = total + 1\n".repeat(600));
         assertEquals(
                 new Value.Int(600),
-                referee.step(machine, machine.initial(), GO, surroundings)
-                        .next()
+                referee.step(new RunningMachine(machine), GO, surroundings)
+                        .after()
                         .variable("total"));
         assertFalse(isGenerated(machine, Execution.GENERATED));
     }
