@@ -59,7 +59,7 @@ public record QemuCheck(String program, String version, boolean confined) {
 
     /** @throws IOException if machines can have no disks here, with the remedy */
     public void requireDisks() throws IOException {
-        ScratchDisk.requireProgram();
+        QemuImg.INSTALLED.require();
     }
 
     /** What a program prints, or nothing if it is missing or fails. */

@@ -1,15 +1,12 @@
 package io.omerta.node.machine;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.List;
 
 /**
  * A disk of one machine. What it writes is encrypted with a key that is never on a disk: its file lies in the computer's memory until
@@ -22,9 +19,6 @@ record ScratchDisk(Path file, Path key) {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final int KEY_BYTES = 32;
     private static final int SECTOR_BYTES = 512;
-
-    /** What is said if the program that makes disks is missing. */
-    private static final String REMEDY = "a scratch disk needs qemu-img; \"apt-get install qemu-utils\" brings it";
 
     /** An encrypted disk of no length. LUKS notes none: all that follows its header is the disk. */
     static final class Blank {
@@ -45,7 +39,7 @@ record ScratchDisk(Path file, Path key) {
     static Blank blank(Path draft) throws IOException {
         String secret = secret();
         try {
-            create(draft, 0, secret, "luks", "key-secret=k,iter-time=10");
+            QemuImg.INSTALLED.create(draft, QemuImg.Format.LUKS, 0, secret);
             return new Blank(Files.readAllBytes(draft), secret);
         } finally {
             Files.deleteIfExists(draft);
@@ -73,15 +67,8 @@ record ScratchDisk(Path file, Path key) {
     static ScratchDisk overlay(String name, Path folder, long bytes) throws IOException {
         Path file = folder.resolve("scratch");
         String secret = secret();
-        create(file, bytes, secret, "qcow2", "encrypt.format=luks,encrypt.key-secret=k,encrypt.iter-time=10");
+        QemuImg.INSTALLED.create(file, QemuImg.Format.QCOW2, bytes, secret);
         return new ScratchDisk(file, keep(name, secret));
-    }
-
-    /** @throws IOException if no disks can be made here, with the remedy */
-    static void requireProgram() throws IOException {
-        if (QemuCheck.output(List.of("qemu-img", "--version")).isEmpty()) {
-            throw new IOException(REMEDY);
-        }
     }
 
     private static String secret() {
@@ -98,43 +85,5 @@ record ScratchDisk(Path file, Path key) {
         Files.deleteIfExists(key);
         Files.createFile(key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         return Files.writeString(key, secret);
-    }
-
-    private static void create(Path file, long bytes, String secret, String format, String options) throws IOException {
-        Process process;
-        try {
-            process = new ProcessBuilder(
-                            "qemu-img",
-                            "create",
-                            "-q",
-                            "-f",
-                            format,
-                            "--object",
-                            "secret,id=k,file=/dev/stdin",
-                            "-o",
-                            options,
-                            file.toString(),
-                            Long.toString(bytes))
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (IOException missing) {
-            throw new IOException(REMEDY, missing);
-        }
-        try (OutputStream input = process.getOutputStream()) {
-            input.write(secret.getBytes(StandardCharsets.US_ASCII));
-        }
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        try {
-            if (process.waitFor() != 0) {
-                throw new IOException("no scratch disk can be made: "
-                        + said.substring(said.lastIndexOf('\n') + 1)
-                                .replace("qemu-img: ", "")
-                                .replace(file + ": ", ""));
-            }
-        } catch (InterruptedException e) {
-            process.destroyForcibly();
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
     }
 }

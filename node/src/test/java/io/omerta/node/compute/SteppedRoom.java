@@ -131,7 +131,9 @@ final class SteppedRoom implements Machines {
     public Running create(Hash session, Path folder) throws IOException {
         at("folder made");
         FutureTask<Running> booting = new FutureTask<>(() -> qemu.create(session, folder));
-        new Thread(booting, "machine").start();
+        Thread machine = new Thread(booting, "machine");
+        machine.setDaemon(true); // a failure of the program is not to wait for a boot
+        machine.start();
         while (!Files.exists(folder.resolve("qmp"))) {
             if (booting.isDone()) {
                 throw new IOException("QEMU does not start: " + booting);
