@@ -66,7 +66,7 @@ final class SessionsSchema {
     private static final Key<Long> SHUFFLED = Key.withDefault(
             "shuffled_up_to",
             new IntegerSchema(0, NodePopulation.MOST_NODES),
-            "100000",
+            Integer.toString(Roles.SHUFFLED_MAX),
             "Among up to so many candidates, acquaintances and providers are drawn by shuffling all of them; among more, one by one,"
                     + " in a time that does not grow with them. The law is the same, the trace is not.");
     private static final Key<Roles> ROLES = Key.withDefault(

@@ -35,6 +35,17 @@ public record NetworkModel(
         paths = List.copyOf(paths);
     }
 
+    /** Without groups. */
+    public NetworkModel(
+            NetworkPreset preset,
+            Nodes nodes,
+            Contention contention,
+            boolean loss,
+            OverlaySpec overlay,
+            List<PathOverride> paths) {
+        this(preset, nodes, contention, loss, overlay, paths, Map.of());
+    }
+
     /** Who there is. */
     public sealed interface Nodes {
         /** Number of nodes. */

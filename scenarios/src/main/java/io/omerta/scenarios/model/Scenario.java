@@ -139,5 +139,10 @@ public record Scenario(
             lead = List.copyOf(lead);
             charts = List.copyOf(charts);
         }
+
+        /** Remarks alone. */
+        public ReportOptions(List<String> notes) {
+            this(notes, List.of(), List.of());
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,46 @@ public record SessionsSpec(
         faulty = List.copyOf(faulty);
     }
 
+    /** With the engine, the trace and the metering of a scenario that names none. */
+    public SessionsSpec(
+            Roles roles,
+            Accounts accounts,
+            Arrivals arrivals,
+            List<Lock> locks,
+            Reach reach,
+            long sessionNanos,
+            Signing signing,
+            SessionProtocol protocol,
+            List<Faulty> faulty,
+            int checkedOneIn,
+            Knowledge knowledge,
+            NetworkAttacker.Plan wire,
+            boolean openingsGiveWay,
+            @Nullable Eclipse eclipse,
+            Delivery delivery,
+            Daily daily) {
+        this(
+                roles,
+                accounts,
+                arrivals,
+                locks,
+                reach,
+                sessionNanos,
+                signing,
+                protocol,
+                faulty,
+                checkedOneIn,
+                Engine.FAST,
+                Traced.BYTES,
+                knowledge,
+                wire,
+                openingsGiveWay,
+                eclipse,
+                delivery,
+                daily,
+                Metered.USUAL);
+    }
+
     /** The same with other transactions. */
     public SessionsSpec with(SessionProtocol other) {
         return new SessionsSpec(
@@ -101,8 +142,22 @@ public record SessionsSpec(
             int providersKnown,
             List<NodeSelector> communities,
             int shuffledMax) {
+        /** Of a scenario that does not say it. */
+        public static final int SHUFFLED_MAX = 100_000;
+
         public Roles {
             communities = List.copyOf(communities);
+        }
+
+        /** Shuffled up to {@link #SHUFFLED_MAX}. */
+        public Roles(
+                NodeSelector consumers,
+                NodeSelector providers,
+                NodeSelector witnesses,
+                int acquaintances,
+                int providersKnown,
+                List<NodeSelector> communities) {
+            this(consumers, providers, witnesses, acquaintances, providersKnown, communities, SHUFFLED_MAX);
         }
     }
 
@@ -162,6 +217,12 @@ public record SessionsSpec(
             Set<MoneyRule> without,
             @Nullable Machines machines,
             @Nullable Job job) {
+        private static final NodeSelector NOBODY = new NodeSelector.Fraction(0);
+
+        /** Of a scenario that says nothing of it. */
+        private static final Metered USUAL =
+                new Metered(20_000_000, NOBODY, TimeUnit.HOURS.toNanos(2), NOBODY, 8, 3, null, 0, Set.of(), null, null);
+
         public Metered {
             without = Collections.unmodifiableSet(new TreeSet<>(without));
         }
@@ -254,7 +315,12 @@ public record SessionsSpec(
      * @param inventedSessions settled sessions that never were, which each of them has written on its chain as a provider
      */
     public record Faulty(
-            NodeSelector nodes, Behaviour behaviour, @Nullable SessionProtocol protocol, int inventedSessions) {}
+            NodeSelector nodes, Behaviour behaviour, @Nullable SessionProtocol protocol, int inventedSessions) {
+        /** Who invent no sessions. */
+        public Faulty(NodeSelector nodes, Behaviour behaviour, @Nullable SessionProtocol protocol) {
+            this(nodes, behaviour, protocol, 0);
+        }
+    }
 
     /** What the trace hashes of a message. */
     public enum Traced {
