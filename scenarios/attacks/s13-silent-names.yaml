@@ -50,4 +50,4 @@ variants:
                                          node_17, node_18, node_19, node_20, node_21, node_22, node_23, node_24, node_25, node_26, node_27, node_28,
                                          node_29, node_30, node_31, node_32, node_33, node_34, node_35, node_36, node_37, node_38, node_39]
       workload.faulty: [{nodes: *nine, behaviour: silent-peer}]
-  - {name: version-1, set: {workload.version: 1}}
+  - {name: version-1, set: {workload.version: 1, workload.metered.strangers: {fraction: 0}}}

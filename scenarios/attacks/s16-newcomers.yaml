@@ -44,6 +44,7 @@ variants:
   - name: version-1
     set:
       workload.version: 1
+      workload.metered.strangers: {fraction: 0}
       workload.knowledge: current
       network.nodes: 40
       workload.roles:

@@ -80,6 +80,18 @@ public final class ChangedTransactions {
         return Checker.check(current(transaction.source()), imports);
     }
 
+    /** Names of the changed files that none of some transactions stands in or imports. */
+    public List<String> filesOutside(List<ShippedTransactions> transactions) {
+        if (changed.isEmpty()) {
+            return List.of();
+        }
+        Map<String, Source> files = new LinkedHashMap<>();
+        transactions.forEach(transaction -> collect(current(transaction.source()), files));
+        return changed.keySet().stream()
+                .filter(name -> !files.containsKey(name))
+                .toList();
+    }
+
     private Source current(Source shipped) {
         String text = changed.get(shipped.name());
         return text == null ? shipped : Source.of(shipped.name(), text);

@@ -24,8 +24,10 @@ import io.omerta.sim.schema.text.YamlNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -116,12 +118,16 @@ final class ProtocolParameters {
         ProtocolChanges.Changed meant = changed == null ? SHIPPED : changed;
         boolean plain = changed == null && given.isEmpty();
         List<TransactionSpec> all = plain ? UNCHANGED : compile(version, meant.models(), given);
+        Set<String> unused = new LinkedHashSet<>(given.keySet());
+        meant.models().stream().filter(model -> version(model) == version).forEach(model -> model.parameters()
+                .forEach(parameter -> unused.remove(parameter.name())));
         return new SessionProtocol(
                 all.stream()
                         .filter(transaction -> version(transaction.model()) <= version)
                         .toList(),
                 count,
-                meant.changes());
+                meant.changes(),
+                List.copyOf(unused));
     }
 
     private static int version(ProtocolModel model) {

@@ -206,6 +206,7 @@ public final class ScenarioRun {
         tables.addAll(CoverageTable.of(coverage));
         List<String> notes = new ArrayList<>(scenario.report().notes());
         notes.addAll(charts.notes());
+        notes.addAll(IdleSettings.of(scenario));
         parts.forEach(part -> notes.addAll(IdleFaults.of(part.variant(), part.scenario(), part.findings())));
         return new RunOutcome(
                 new RunResult(

@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sensitivity;
 import io.omerta.scenarios.model.Sensitivity.Factor;
 import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.run.IdleSettings;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Says of every metric how much each factor matters for it, the most important first. */
 final class SensitivityReport {
@@ -59,7 +61,11 @@ final class SensitivityReport {
                 List.of(),
                 tables,
                 charts,
-                scenario.report().notes());
+                // Every point of a design sets every key.
+                Stream.concat(
+                                scenario.report().notes().stream(),
+                                IdleSettings.of(sweep.points().get(0).scenario()).stream())
+                        .toList());
     }
 
     /** A check that failed anywhere, with the first place where it did. */

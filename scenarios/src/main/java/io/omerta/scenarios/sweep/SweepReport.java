@@ -6,6 +6,7 @@ import io.omerta.scenarios.data.RunData;
 import io.omerta.scenarios.data.SettingColumns;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.run.IdleSettings;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.RunResult;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the results of the points of a sweep together. */
@@ -57,7 +59,8 @@ public final class SweepReport {
                         ? new SweepCharts(sweep, points)
                                 .of(report.known(metrics).values())
                         : List.of(),
-                scenario.report().notes(),
+                Stream.concat(scenario.report().notes().stream(), IdleSettings.of(sweep.points()).stream())
+                        .toList(),
                 new Highlights(scenario.report().lead(), List.of()));
     }
 

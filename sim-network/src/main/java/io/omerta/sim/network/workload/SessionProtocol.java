@@ -16,10 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param known transactions whose records nodes can read, in the order of their ids, 00 and 02 among them
  * @param count how many of them nodes take part in, from 00 on
  * @param changes that were made to their files
+ * @param unusedParameters names that were given values, and that no transaction of its version has
  */
-public record SessionProtocol(List<TransactionSpec> known, int count, ChangedTransactions changes) {
+public record SessionProtocol(
+        List<TransactionSpec> known, int count, ChangedTransactions changes, List<String> unusedParameters) {
     public SessionProtocol {
         known = List.copyOf(known);
+        unusedParameters = List.copyOf(unusedParameters);
+    }
+
+    /** Of which every parameter is used. */
+    public SessionProtocol(List<TransactionSpec> known, int count, ChangedTransactions changes) {
+        this(known, count, changes, List.of());
     }
 
     /** Those that nodes take part in: the newest version that is known, with all of its transactions or the first ones. */

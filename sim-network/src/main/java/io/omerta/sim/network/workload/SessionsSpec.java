@@ -220,7 +220,7 @@ public record SessionsSpec(
         private static final NodeSelector NOBODY = new NodeSelector.Fraction(0);
 
         /** Of a scenario that says nothing of it. */
-        private static final Metered USUAL =
+        public static final Metered USUAL =
                 new Metered(20_000_000, NOBODY, TimeUnit.HOURS.toNanos(2), NOBODY, 8, 3, null, 0, Set.of(), null, null);
 
         public Metered {

@@ -1,0 +1,102 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.sim.record.RunResult;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class IdleSettingsTest {
+    private static final String SESSIONS =
+            """
+            schema_version: 1
+            name: idle
+            replications: 1
+            duration: 3 min
+            network: {preset: omerta, nodes: 12, overlay: {type: random-regular, degree: 4}}
+            workload: {type: sessions, sessions: 3, session_duration: 20 s}
+            """;
+
+    private static RunResult run(int version, String... settings) {
+        return Runs.run(Runs.scenario(SESSIONS.replace("schema_version: 1", "schema_version: " + version), settings))
+                .result();
+    }
+
+    private static List<String> warnings(RunResult result) {
+        return result.notes().stream()
+                .filter(note -> note.startsWith(IdleFaults.WARNING))
+                .toList();
+    }
+
+    private static String trace(RunResult result) {
+        return result.manifest().traceSha256();
+    }
+
+    /** Where it warns the trace is as without the setting; in the other version the trace changes, and it does not warn. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "2 | parameters.PRELIMINARY_TIMEOUT | parameters={PRELIMINARY_TIMEOUT: 1 ms}",
+                "1 | parameters.OFFER_TIMEOUT | parameters={OFFER_TIMEOUT: 1 ms}",
+                "2 | faulty[0].behaviour refusing-witness | faulty=[{nodes: all, behaviour: refusing-witness}]",
+                "2 | faulty[0].behaviour approving-witness | faulty=[{nodes: all, behaviour: approving-witness}]",
+                "2 | faulty[0].behaviour unacknowledging-provider | faulty=[{nodes: all, behaviour: unacknowledging-provider}]",
+                "2 | faulty[0].behaviour vanishing-consumer | faulty=[{nodes: all, behaviour: vanishing-consumer}]",
+                "1 | faulty[0].behaviour taciturn-peer | faulty=[{nodes: all, behaviour: taciturn-peer}]",
+                "1 | faulty[0].behaviour slandering-peer | faulty=[{nodes: [node_0], behaviour: slandering-peer}]",
+                "1 | faulty[0].behaviour chain-writing-peer | faulty=[{nodes: [node_0], behaviour: chain-writing-peer}]",
+                "1 | faulty[0].behaviour twice-locking-consumer | faulty=[{nodes: all, behaviour: twice-locking-consumer}]",
+                "1 | eclipse | eclipse={victims: {count: 2}, by: {count: 4}}",
+                "1 | metered.strangers | metered.strangers={fraction: 0.5}",
+                "1 | metered.laptops | metered.laptops={fraction: 0.5}",
+                "1 | metered.from | metered.from=1 h"
+            })
+    void aSettingOfTheOtherVersion(int version, String key, String setting) {
+        RunResult idle = run(version, "workload." + setting);
+        assertEquals(1, warnings(idle).size(), warnings(idle)::toString);
+        assertTrue(
+                warnings(idle).get(0).startsWith("Warning: workload." + key + " has no effect: "),
+                warnings(idle)::toString);
+        assertEquals(trace(run(version)), trace(idle));
+
+        RunResult used = run(3 - version, "workload." + setting);
+        assertEquals(List.of(), warnings(used));
+        assertNotEquals(trace(run(3 - version)), trace(used));
+    }
+
+    @Test
+    void aChangeOfAFileThatNobodyRuns() {
+        String change =
+                "workload.changes=[{transaction: '00', replace: 'SYNC_RETRY = 2 seconds', with: 'SYNC_RETRY = 3 seconds'}]";
+        assertEquals(
+                List.of(
+                        "Warning: workload.changes of protocol/00_escrow_lock/transaction.omt has no effect: only version 1 of the protocol (\"version: 1\") runs that file"),
+                IdleSettings.of(Runs.scenario(SESSIONS, change, "workload.version=2")));
+        assertEquals(List.of(), IdleSettings.of(Runs.scenario(SESSIONS, change)));
+        assertEquals(
+                List.of(),
+                IdleSettings.of(Runs.scenario(SESSIONS, change, "workload.version=2", "workload.metered.from=1 h")));
+    }
+
+    @Test
+    void variantsAreNamedUnlessAllHaveIt() {
+        Scenario compared = Runs.scenario(
+                SESSIONS + "variants: [{name: old, set: {}}, {name: new, set: {workload.version: 2}}]\n",
+                "workload.metered.dealt=1 cr");
+        String warning = "workload.metered.dealt has no effect: only version 2 of the protocol (\"version: 2\") has it";
+        assertEquals(List.of("Warning: in old, " + warning), IdleSettings.of(compared));
+
+        Scenario swept =
+                Runs.scenario(SESSIONS + "sweep: {axes: [{key: workload.metered.dealt, values: [1 cr, 2 cr]}]}\n");
+        assertEquals(
+                List.of("Warning: " + warning),
+                IdleSettings.of(Objects.requireNonNull(swept.sweep()).points()));
+    }
+}
