@@ -1,5 +1,7 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.language.tree.TransactionId;
+import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.session.check.AuthorizedLock;
@@ -48,7 +50,7 @@ final class SessionProperties {
             @Nullable PaidInBooks paid) {
         Identities identities = population.identities();
         DeclaredProperties declared = new DeclaredProperties(
-                spec.protocol().transactions(),
+                running(spec),
                 identities.hasher(),
                 identities.verifier(),
                 spec.checkedOneIn(),
@@ -99,6 +101,17 @@ final class SessionProperties {
             all.add(progress);
         }
         checks = List.copyOf(all);
+    }
+
+    /** Peers of version 2 run all of its transactions, however far sessions go, and those of version 1 until it begins. */
+    private static List<TransactionSpec> running(SessionsSpec spec) {
+        if (!spec.isMetered()) {
+            return spec.protocol().transactions();
+        }
+        return spec.protocol().known().stream()
+                .filter(transaction -> TransactionId.version(transaction.model().id()) == 2
+                        || spec.metered().fromNanos() > 0)
+                .toList();
     }
 
     List<SessionCheck> all() {
