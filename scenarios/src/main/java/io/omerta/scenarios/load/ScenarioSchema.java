@@ -124,7 +124,7 @@ final class ScenarioSchema {
             "warm_up",
             QuantitySchema.durationAtLeast(0),
             "0 s",
-            "Virtual time before which observations are left out of the statistics.");
+            "Virtual time before which observations are left out of the statistics: of the network, and of a workload or study that has a warm-up. A run warns if it has none.");
     private static final Key<QueueKind> KERNEL = Key.withDefault(
             "kernel",
             ObjectSchema.of("kernel options", List.of(QUEUE), fields -> fields.get(QUEUE)),

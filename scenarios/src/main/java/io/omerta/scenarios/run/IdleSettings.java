@@ -9,6 +9,7 @@ import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.SessionsSpec.Knowledge;
 import io.omerta.sim.network.workload.SessionsSpec.Metered;
+import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +19,8 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * What a scenario of sessions sets and its run cannot use, mostly because it is of the other version of the protocol. Variants that
- * compare versions share such keys, so they are not refused; but what holds in the run says nothing of them.
+ * What a scenario sets and its run cannot use, mostly because it is of the other version of the protocol. Variants that compare
+ * versions share such keys, so they are not refused; but what holds in the run says nothing of them.
  */
 public final class IdleSettings {
     /** More variants are counted, not named. */
@@ -65,6 +66,9 @@ public final class IdleSettings {
 
     private static List<String> in(Scenario scenario) {
         List<String> idle = new ArrayList<>();
+        if (scenario.warmUpNanos() > 0) {
+            addWarmUp(UnmeasuredMetric.model(scenario).model(), idle);
+        }
         if (scenario.subject() instanceof Subject.Mesh mesh && mesh.workload() instanceof SessionsSpec spec) {
             for (String name : spec.protocol().unusedParameters()) {
                 idle.add(sentence("parameters." + name, "only " + otherVersion(spec) + " has it"));
@@ -74,6 +78,12 @@ public final class IdleSettings {
                 addFaulty("faulty[" + i + "]", spec.faulty().get(i), spec, idle);
             }
             addKnowledge(spec, idle);
+            if (spec.isMetered() && spec.reach() == SessionsSpec.Reach.ATTESTATION) {
+                idle.add(sentence("until attestation", "peers of version 2 pay for what they have used"));
+            }
+            if (!spec.isMetered() && spec.metered().job() != null) {
+                idle.add("no task of workload.metered.job gets done: it needs " + otherVersion(spec));
+            }
             for (Part part : OF_VERSION_2) {
                 if (!spec.isMetered()
                         && !Objects.equals(part.value.apply(spec.metered()), part.value.apply(Metered.USUAL))) {
@@ -82,6 +92,23 @@ public final class IdleSettings {
             }
         }
         return idle;
+    }
+
+    private static void addWarmUp(ReplicationModel model, List<String> idle) {
+        if (model instanceof MeshModel mesh && !heedsWarmUp(mesh.workload())) {
+            idle.add("warm_up holds only for the metrics of the network: this workload counts from the beginning");
+        } else if (!heedsWarmUp(model)) {
+            idle.add("warm_up has no effect: this study counts from the beginning");
+        }
+    }
+
+    /** By its class, so that it is true of the models of plug-ins too. */
+    private static boolean heedsWarmUp(ReplicationModel model) {
+        try {
+            return model.getClass().getMethod("warmUpEnded").getDeclaringClass() != ReplicationModel.class;
+        } catch (NoSuchMethodException impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 
     private static void addChanges(String key, SessionProtocol protocol, SessionsSpec spec, List<String> idle) {

@@ -221,7 +221,7 @@ public final class UnmeasuredMetric {
     }
 
     /** One that has not run, and is not going to. */
-    private static ScenarioModel model(Scenario scenario) {
+    static ScenarioModel model(Scenario scenario) {
         return new ScenarioModel(
                 scenario, scenario.seed(), new PrimitiveKernel(scenario.queue()), AgentServices.recorded(scenario));
     }

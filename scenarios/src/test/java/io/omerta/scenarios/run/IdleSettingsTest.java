@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.record.RunResult;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,35 @@ class IdleSettingsTest {
         assertEquals(
                 List.of(),
                 IdleSettings.of(Runs.scenario(SESSIONS, change, "workload.version=2", "workload.metered.from=1 h")));
+    }
+
+    @Test
+    void aJobInVersion1AndAnAttestationInVersion2() {
+        RunResult job = run(1, "workload.metered.job={consumer: node_0, tasks: 3, work: 10 s}");
+        assertEquals(
+                List.of(
+                        "Warning: no task of workload.metered.job gets done: it needs version 2 of the protocol (\"version: 2\")"),
+                warnings(job));
+        RunResult attested = run(2, "workload.until=attestation");
+        assertEquals(
+                List.of(
+                        "Warning: workload.until attestation has no effect: peers of version 2 pay for what they have used"),
+                warnings(attested));
+        assertEquals(trace(run(2)), trace(attested));
+    }
+
+    @Test
+    void aWarmUpThatAModelDoesNotHave() {
+        assertEquals(
+                List.of(
+                        "Warning: warm_up holds only for the metrics of the network: this workload counts from the beginning"),
+                warnings(run(1, "warm_up=1 min")));
+        assertEquals(
+                List.of("Warning: warm_up has no effect: this study counts from the beginning"),
+                IdleSettings.of(ScenarioLoader.load(Path.of("economics", "market.yaml"), List.of("warm_up=1 d"))));
+        Scenario ping = ScenarioLoader.load(Path.of("network", "geo-satellite.yaml"), List.of());
+        assertTrue(ping.warmUpNanos() > 0);
+        assertEquals(List.of(), IdleSettings.of(ping));
     }
 
     @Test
