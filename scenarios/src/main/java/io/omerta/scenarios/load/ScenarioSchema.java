@@ -39,6 +39,7 @@ import io.omerta.sim.study.ChartKinds;
 import io.omerta.sim.study.ChartRecipe;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Declares scenario files. */
@@ -294,6 +295,17 @@ final class ScenarioSchema {
                     WORKLOAD,
                     "this workload never ends by itself, and the scenario has no duration",
                     "add \"duration: 10 min\" to the scenario, for example");
+        } else if (workload != null && workload.endsInSilence() && !fields.isGiven(DURATION)) {
+            List<Fault> faults = Objects.requireNonNullElse(fields.find(FAULTS), List.of());
+            for (int i = 0; i < faults.size(); i++) {
+                if (faults.get(i).neverRests()) {
+                    fields.problem(
+                            FAULTS,
+                            "faults[" + i
+                                    + "] goes on for ever, and this workload ends only when nothing happens any more",
+                            "give the fault or the scenario a duration");
+                }
+            }
         }
         Long duration = fields.find(DURATION);
         Long warmUp = fields.find(WARM_UP);

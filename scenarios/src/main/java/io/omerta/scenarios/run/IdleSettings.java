@@ -4,6 +4,7 @@ import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
@@ -68,6 +69,12 @@ public final class IdleSettings {
         List<String> idle = new ArrayList<>();
         if (scenario.warmUpNanos() > 0) {
             addWarmUp(UnmeasuredMetric.model(scenario).model(), idle);
+        }
+        if (scenario.subject() instanceof Subject.Mesh mesh
+                && mesh.workload() instanceof PaymentsSpec
+                && !mesh.faults().isEmpty()) {
+            idle.add(
+                    "faults have no effect: payments do not go over the network, but by workload.news and workload.dozing");
         }
         if (scenario.subject() instanceof Subject.Mesh mesh && mesh.workload() instanceof SessionsSpec spec) {
             for (String name : spec.protocol().unusedParameters()) {

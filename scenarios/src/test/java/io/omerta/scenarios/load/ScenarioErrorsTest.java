@@ -10,6 +10,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ScenarioErrorsTest {
+    private static final String ENDLESS_CHURN =
+            "faults: [{type: churn, at: 0 s, nodes: all, session: 1 min, absence: 1 min}]\n";
+
     private static final String NETWORK =
             "schema_version: 1\nworkload: {type: gossip}\nnetwork: {preset: omerta, nodes: 600";
 
@@ -142,6 +145,16 @@ class ScenarioErrorsTest {
                 Arguments.of(
                         Examples.MINIMAL.replace("gossip", "ping"),
                         "test.yaml:6:3: error: this workload never ends by itself, and the scenario has no duration"),
+                Arguments.of(
+                        Examples.MINIMAL
+                                + "faults: [{type: partition, at: 0 s, groups: [{count: 9}, others], flap_period: 1 s}]\n",
+                        "test.yaml:7:9: error: faults[0] goes on for ever, and this workload ends only when"),
+                Arguments.of(
+                        Examples.MINIMAL.replace("gossip", "block-propagation") + ENDLESS_CHURN,
+                        "test.yaml:7:9: error: faults[0] goes on for ever"),
+                Arguments.of(
+                        Examples.MINIMAL.replace("gossip", "sessions\n  sessions: 1") + ENDLESS_CHURN,
+                        "test.yaml:8:9: error: faults[0] goes on for ever"),
                 Arguments.of(
                         Examples.CHANGED_PROTOCOL.replace("amount and, with", "amounts, with"),
                         "test.yaml:6:42: error: transaction 00 does not hold this text; protocol/00_escrow_lock"),

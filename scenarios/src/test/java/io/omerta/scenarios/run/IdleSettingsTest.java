@@ -117,6 +117,16 @@ class IdleSettingsTest {
     }
 
     @Test
+    void faultsOfANetworkThatPaymentsDoNotUse() {
+        Path payments = Path.of("protocol", "money-swarm.yaml");
+        assertEquals(List.of(), IdleSettings.of(ScenarioLoader.load(payments, List.of())));
+        assertEquals(
+                List.of(
+                        "Warning: faults have no effect: payments do not go over the network, but by workload.news and workload.dozing"),
+                IdleSettings.of(ScenarioLoader.load(payments, List.of("faults=[{type: crash, at: 1 h, nodes: all}]"))));
+    }
+
+    @Test
     void variantsAreNamedUnlessAllHaveIt() {
         Scenario compared = Runs.scenario(
                 SESSIONS + "variants: [{name: old, set: {}}, {name: new, set: {workload.version: 2}}]\n",

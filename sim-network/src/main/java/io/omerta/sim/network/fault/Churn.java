@@ -27,6 +27,11 @@ public record Churn(long at, long duration, NodeSelector nodes, Law sessions, La
         schedule.atEnd(() -> away.stream().forEach(control::restart));
     }
 
+    @Override
+    public boolean neverRests() {
+        return duration == FOREVER;
+    }
+
     private void leave(int node, BitSet away, RandomStream stream, Schedule schedule, NodeControl control) {
         away.set(node);
         control.crash(node, loseDurableState);

@@ -24,6 +24,11 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
     /** The nodes it touches; for a partition every node, which its groups then divide. */
     NodeSelector nodes();
 
+    /** Whether it has something to do again and again, without an end. */
+    default boolean neverRests() {
+        return false;
+    }
+
     /**
      * What happens to messages already on their way when the fault begins. A message is on its way from the moment it is
      * handed to the network, so also while it waits for a link.
@@ -72,6 +77,11 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
         @Override
         public NodeSelector nodes() {
             return new NodeSelector.All();
+        }
+
+        @Override
+        public boolean neverRests() {
+            return flapPeriod > 0 && duration == FOREVER;
         }
     }
 

@@ -363,4 +363,9 @@ public record SessionsSpec(
     public boolean isEndless() {
         return reach == Reach.ATTESTATION || isOfWholePeers();
     }
+
+    @Override
+    public boolean endsInSilence() {
+        return true;
+    }
 }

@@ -11,6 +11,11 @@ public sealed interface WorkloadSpec permits ModelledWorkload, SessionsSpec {
     /** Whether it goes on for ever, so that a scenario needs a duration. */
     boolean isEndless();
 
+    /** Whether it may end only when no event is left, which a fault that goes on for ever prevents. */
+    default boolean endsInSilence() {
+        return false;
+    }
+
     /** Whom a node sends to. */
     enum Targets {
         /** Its neighbours in the overlay. */
@@ -63,6 +68,11 @@ public sealed interface WorkloadSpec permits ModelledWorkload, SessionsSpec {
         @Override
         public boolean isEndless() {
             return false;
+        }
+
+        @Override
+        public boolean endsInSilence() {
+            return true;
         }
     }
 
@@ -125,6 +135,11 @@ public sealed interface WorkloadSpec permits ModelledWorkload, SessionsSpec {
         @Override
         public boolean isEndless() {
             return repair.enabled();
+        }
+
+        @Override
+        public boolean endsInSilence() {
+            return true;
         }
     }
 
