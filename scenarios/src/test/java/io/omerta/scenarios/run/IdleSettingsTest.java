@@ -127,6 +127,27 @@ class IdleSettingsTest {
     }
 
     @Test
+    void fractionsOfNoNodeAndALockAfterTheEnd() {
+        String nobody = " has no node: its fraction of 12 is less than half a node; give {count: 1} or more nodes";
+        String faults =
+                "faults=[{type: crash, at: 1 s, nodes: {fraction: F}}, {type: partition, at: 1 s, groups: [{fraction: F}, others]}]";
+        String faulty = "workload.faulty=[{nodes: {fraction: F}, behaviour: silent-peer}]";
+        String lock = "workload.locks=[{at: 4 min, consumer: node_0, provider: node_1, amount: 1 cr}]";
+        assertEquals(
+                List.of(
+                        "Warning: faults[0]" + nobody,
+                        "Warning: faults[1].groups[0]" + nobody,
+                        "Warning: workload.faulty[0]" + nobody,
+                        "Warning: workload.locks[0] has no effect: the run ends before it"),
+                IdleSettings.of(
+                        Runs.scenario(SESSIONS, faults.replace("F", "0.04"), faulty.replace("F", "0.04"), lock)));
+        assertEquals(
+                List.of(),
+                IdleSettings.of(Runs.scenario(
+                        SESSIONS, faults.replace("F", "0.05"), faulty.replace("F", "0"), lock, "duration=5 min")));
+    }
+
+    @Test
     void variantsAreNamedUnlessAllHaveIt() {
         Scenario compared = Runs.scenario(
                 SESSIONS + "variants: [{name: old, set: {}}, {name: new, set: {workload.version: 2}}]\n",

@@ -76,7 +76,7 @@ public final class NodeSelection {
         } else if (selector instanceof NodeSelector.InGroup in) {
             selected.or(population.group(in.group()));
         } else if (selector instanceof NodeSelector.Fraction part) {
-            draw((int) Math.floor(part.fraction() * nodes + 0.5), stream, selected);
+            draw(part.of(nodes), stream, selected);
         } else if (selector instanceof NodeSelector.Count count) {
             draw(Math.min(nodes, count.count()), stream, selected);
         } else if (selector instanceof NodeSelector.Others) {

@@ -28,6 +28,11 @@ public sealed interface NodeSelector {
         public Fraction {
             Bounds.probability("a fraction of nodes", fraction);
         }
+
+        /** How many it is of so many. */
+        public int of(int nodes) {
+            return (int) Math.floor(fraction * nodes + 0.5);
+        }
     }
 
     /** A number of nodes drawn without replacement; all of them if there are fewer. */

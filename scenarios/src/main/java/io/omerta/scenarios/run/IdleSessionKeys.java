@@ -1,0 +1,115 @@
+package io.omerta.scenarios.run;
+
+import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.sim.network.session.behaviour.Behaviour;
+import io.omerta.sim.network.workload.SessionProtocol;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.workload.SessionsSpec.Knowledge;
+import io.omerta.sim.network.workload.SessionsSpec.Metered;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** The {@link IdleSettings} of sessions: mostly what is of the other version of the protocol. */
+final class IdleSessionKeys {
+    private record Part(String key, Function<Metered, Object> value) {}
+
+    /** The keys of {@code metered} that mean nothing in version 1. */
+    private static final List<Part> OF_VERSION_2 = List.of(
+            new Part("dealt", Metered::dealtMicros),
+            new Part("strangers", Metered::strangers),
+            new Part("laptops", Metered::laptops),
+            new Part("companions", Metered::companions),
+            new Part("away", metered -> metered.absence() != null),
+            new Part("from", Metered::fromNanos),
+            new Part("without", Metered::without));
+
+    private IdleSessionKeys() {}
+
+    /** Adds a sentence for each. */
+    static void add(Scenario scenario, SessionsSpec spec, List<String> idle) {
+        for (String name : spec.protocol().unusedParameters()) {
+            idle.add(sentence("parameters." + name, "only " + otherVersion(spec) + " has it"));
+        }
+        addChanges("changes", spec.protocol(), spec, idle);
+        for (int i = 0; i < spec.faulty().size(); i++) {
+            addFaulty("faulty[" + i + "]", spec.faulty().get(i), spec, idle);
+            IdleSettings.addIfNobody(
+                    "workload.faulty[" + i + "]", spec.faulty().get(i).nodes(), scenario, idle);
+        }
+        addKnowledge(spec, idle);
+        Long duration = scenario.durationNanos();
+        for (int i = 0; i < spec.locks().size(); i++) {
+            if (duration != null && spec.locks().get(i).atNanos() > duration) {
+                idle.add(sentence("locks[" + i + "]", "the run ends before it"));
+            }
+        }
+        if (spec.isMetered() && spec.reach() == SessionsSpec.Reach.ATTESTATION) {
+            idle.add(sentence("until attestation", "peers of version 2 pay for what they have used"));
+        }
+        if (!spec.isMetered() && spec.metered().job() != null) {
+            idle.add("no task of workload.metered.job gets done: it needs " + otherVersion(spec));
+        }
+        for (Part part : OF_VERSION_2) {
+            if (!spec.isMetered()
+                    && !Objects.equals(part.value.apply(spec.metered()), part.value.apply(Metered.USUAL))) {
+                idle.add(sentence("metered." + part.key, "only " + otherVersion(spec) + " has it"));
+            }
+        }
+    }
+
+    private static void addChanges(String key, SessionProtocol protocol, SessionsSpec spec, List<String> idle) {
+        List<ShippedTransactions> run = new ArrayList<>(ShippedTransactions.ofVersion(protocol.version()));
+        if (hasVersion1(spec)) {
+            run.addAll(ShippedTransactions.ofVersion(1));
+        }
+        for (String file : protocol.changes().filesOutside(run)) {
+            idle.add(sentence(key + " of " + file, "only " + otherVersion(spec) + " runs that file"));
+        }
+    }
+
+    private static void addFaulty(String key, SessionsSpec.Faulty faulty, SessionsSpec spec, List<String> idle) {
+        Behaviour behaviour = faulty.behaviour();
+        String lack =
+                switch (behaviour.needs()) {
+                    case NOTHING -> "";
+                    case VERSION_1 -> hasVersion1(spec) ? "" : otherVersion(spec);
+                    case VERSION_2 -> spec.isMetered() ? "" : otherVersion(spec);
+                    case WHOLE_PEERS -> spec.isOfWholePeers() ? "" : "whole peers (\"knowledge: gossip\")";
+                };
+        if (!lack.isEmpty()) {
+            idle.add(sentence(
+                    key + ".behaviour "
+                            + behaviour.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                    "it needs " + lack));
+        }
+        if (faulty.protocol() != null) {
+            addChanges(key + ".changes", faulty.protocol(), spec, idle);
+        }
+    }
+
+    private static void addKnowledge(SessionsSpec spec, List<String> idle) {
+        if (spec.isMetered() && spec.knowledge() == Knowledge.OWN) {
+            idle.add(sentence("knowledge own", "peers of version 2 always gossip"));
+        }
+        if (spec.eclipse() != null && !spec.isMetered() && spec.knowledge() != Knowledge.GOSSIP) {
+            idle.add(sentence("eclipse", "nodes have neighbours only with \"knowledge: gossip\""));
+        }
+    }
+
+    private static boolean hasVersion1(SessionsSpec spec) {
+        return !spec.isMetered() || spec.metered().fromNanos() > 0;
+    }
+
+    private static String otherVersion(SessionsSpec spec) {
+        int other = spec.isMetered() ? 1 : 2;
+        return "version " + other + " of the protocol (\"version: " + other + "\")";
+    }
+
+    private static String sentence(String key, String reason) {
+        return "workload." + key + " has no effect: " + reason;
+    }
+}
