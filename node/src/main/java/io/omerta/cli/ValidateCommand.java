@@ -1,6 +1,7 @@
 package io.omerta.cli;
 
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.IdleSettings;
 import io.omerta.scenarios.run.UnmeasuredMetric;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,6 +40,7 @@ final class ValidateCommand implements Callable<Integer> {
                             + (scenario.variants().isEmpty()
                                     ? ""
                                     : " of " + scenario.variants().size() + " variants"));
+            IdleSettings.of(scenario).forEach(warning -> terminal.out().println("  " + warning));
         }
         return CliExit.HELD.code();
     }

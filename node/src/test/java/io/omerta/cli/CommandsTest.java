@@ -169,6 +169,13 @@ class CommandsTest {
     }
 
     @Test
+    void validateWarnsOfWhatWouldHaveNoEffect() {
+        String file = gossip(SmallScenario.GOSSIP + "faults: [{type: crash, at: 1 s, nodes: {fraction: 0.01}}]\n");
+
+        assertTrue(output("validate", file).contains("\n  Warning: faults[0] has no node: "), transcript.out());
+    }
+
+    @Test
     void explainDescribesAKeyAndListsTheOnesBelow() {
         assertTrue(output("explain", "workload.fanout").contains("default"), transcript.out());
         assertTrue(output("explain").contains("network"), transcript.out());
