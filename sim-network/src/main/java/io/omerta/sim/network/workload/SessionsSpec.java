@@ -220,8 +220,18 @@ public record SessionsSpec(
         private static final NodeSelector NOBODY = new NodeSelector.Fraction(0);
 
         /** Of a scenario that says nothing of it. */
-        public static final Metered USUAL =
-                new Metered(20_000_000, NOBODY, TimeUnit.HOURS.toNanos(2), NOBODY, 8, 3, null, 0, Set.of(), null, null);
+        public static final Metered USUAL = new Metered(
+                20_000_000,
+                NOBODY,
+                TimeUnit.HOURS.toNanos(2),
+                NOBODY,
+                8,
+                3,
+                null,
+                0,
+                Collections.emptySet(),
+                null,
+                null);
 
         public Metered {
             without = Collections.unmodifiableSet(new TreeSet<>(without));
