@@ -43,10 +43,6 @@ final class ProtocolChanges {
             ShippedTransactions.EVIDENCE,
             ShippedTransactions.WITNESS_HEALTH);
 
-    /** As they are shipped; reading them takes longer than a scenario. */
-    static final List<ProtocolModel> SHIPPED =
-            TRANSACTIONS.stream().map(ShippedTransactions::model).toList();
-
     private static final int LONGEST_TEXT = 10_000;
 
     private static final Key<ShippedTransactions> TRANSACTION = Key.required(
@@ -103,10 +99,9 @@ final class ProtocolChanges {
             return null;
         }
         List<ProtocolModel> models = new ArrayList<>();
-        for (int i = 0; i < TRANSACTIONS.size(); i++) {
-            ShippedTransactions transaction = TRANSACTIONS.get(i);
+        for (ShippedTransactions transaction : TRANSACTIONS) {
             if (changes.stream().noneMatch(change -> version(change.transaction()) == version(transaction))) {
-                models.add(SHIPPED.get(i)); // the versions have no file in common
+                models.add(ShippedModels.of(transaction)); // the versions have no file in common
                 continue;
             }
             CheckedProtocol checked = changed.check(transaction);

@@ -40,11 +40,6 @@ final class ProtocolParameters {
      */
     record Given(String text, boolean isDuration) {}
 
-    private static final List<ProtocolModel> MODELS = ProtocolChanges.SHIPPED;
-
-    private static final ProtocolChanges.Changed SHIPPED =
-            new ProtocolChanges.Changed(ChangedTransactions.NONE, MODELS);
-
     private static final SchemaNode<Given> VALUE = new EitherSchema<>(List.of(
             new Form<>(Shape.NUMBER, new NumberSchema(Range.atLeast(0)).map(ProtocolParameters::number)),
             new Form<>(
@@ -55,10 +50,11 @@ final class ProtocolParameters {
     static final SchemaNode<Map<String, Given>> SCHEMA =
             new MapSchema<>(Names.Kind.PARAMETER, "WITNESS_COUNT", VALUE).refine(ProtocolParameters::check);
 
-    /** With the parameters of the protocol files, which most scenarios keep; compiling takes longer than reading them. */
-    private static final List<TransactionSpec> UNCHANGED = compile(2, MODELS, Map.of());
-
     private ProtocolParameters() {}
+
+    private static List<ProtocolModel> models() {
+        return ProtocolChanges.TRANSACTIONS.stream().map(ShippedModels::of).toList();
+    }
 
     private static Given number(double number) {
         return new Given(BigDecimal.valueOf(number).stripTrailingZeros().toPlainString(), false);
@@ -66,7 +62,7 @@ final class ProtocolParameters {
 
     private static @Nullable Map<String, Given> check(Map<String, Given> given, YamlNode node, Reading reading) {
         Map<String, ParameterModel> known = new LinkedHashMap<>();
-        for (ProtocolModel model : MODELS) {
+        for (ProtocolModel model : models()) {
             model.parameters().forEach(parameter -> known.putIfAbsent(parameter.name(), parameter));
         }
         known.keySet().forEach(name -> reading.names().define(Names.Kind.PARAMETER, name, node.span()));
@@ -94,7 +90,7 @@ final class ProtocolParameters {
             return parameter.name() + " is "
                     + (isDuration ? "a duration, such as \"30 s\"" : "a number, in " + parameter.unit());
         }
-        for (ProtocolModel model : MODELS) {
+        for (ProtocolModel model : models()) {
             if (model.parameters().contains(parameter)) {
                 try {
                     ParameterText.read(model, Map.of(parameter.name(), given.text()));
@@ -115,9 +111,16 @@ final class ProtocolParameters {
      */
     static SessionProtocol compile(
             int version, ProtocolChanges.@Nullable Changed changed, Map<String, Given> given, int count) {
-        ProtocolChanges.Changed meant = changed == null ? SHIPPED : changed;
-        boolean plain = changed == null && given.isEmpty();
-        List<TransactionSpec> all = plain ? UNCHANGED : compile(version, meant.models(), given);
+        if (changed == null && given.isEmpty()) {
+            List<TransactionSpec> plain = ProtocolChanges.TRANSACTIONS.stream()
+                    .filter(transaction -> TransactionId.version(transaction.id()) <= version)
+                    .map(ShippedModels::compiled)
+                    .toList();
+            return new SessionProtocol(plain, count, ChangedTransactions.NONE);
+        }
+        ProtocolChanges.Changed meant =
+                changed == null ? new ProtocolChanges.Changed(ChangedTransactions.NONE, models()) : changed;
+        List<TransactionSpec> all = compile(version, meant.models(), given);
         Set<String> unused = new LinkedHashSet<>(given.keySet());
         meant.models().stream().filter(model -> version(model) == version).forEach(model -> model.parameters()
                 .forEach(parameter -> unused.remove(parameter.name())));
