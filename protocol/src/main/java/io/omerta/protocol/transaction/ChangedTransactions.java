@@ -8,6 +8,7 @@ import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.language.syntax.Parser;
 import io.omerta.protocol.language.tree.Declaration;
 import io.omerta.protocol.language.tree.Name;
+import io.omerta.protocol.language.tree.TransactionId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +29,11 @@ public final class ChangedTransactions {
 
     private static final int PLACES_SHOWN = 3;
 
-    /** Texts of changed files, by name. */
-    private final Map<String, String> changed;
+    /** @param version of the transactions that it belongs to */
+    private record ChangedFile(String text, int version) {}
+
+    /** By name. */
+    private final Map<String, ChangedFile> changed;
 
     private final ImportSource imports = new ImportSource() {
         @Override
@@ -43,7 +47,7 @@ public final class ChangedTransactions {
         }
     };
 
-    private ChangedTransactions(Map<String, String> changed) {
+    private ChangedTransactions(Map<String, ChangedFile> changed) {
         this.changed = changed;
     }
 
@@ -70,8 +74,12 @@ public final class ChangedTransactions {
         }
         Span place = places.get(0);
         String before = place.source().text();
-        Map<String, String> next = new TreeMap<>(changed);
-        next.put(place.source().name(), before.substring(0, place.start()) + other + before.substring(place.end()));
+        Map<String, ChangedFile> next = new TreeMap<>(changed);
+        next.put(
+                place.source().name(),
+                new ChangedFile(
+                        before.substring(0, place.start()) + other + before.substring(place.end()),
+                        TransactionId.version(transaction.id())));
         return new ChangedTransactions(next);
     }
 
@@ -80,21 +88,17 @@ public final class ChangedTransactions {
         return Checker.check(current(transaction.source()), imports);
     }
 
-    /** Names of the changed files that none of some transactions stands in or imports. */
-    public List<String> filesOutside(List<ShippedTransactions> transactions) {
-        if (changed.isEmpty()) {
-            return List.of();
-        }
-        Map<String, Source> files = new LinkedHashMap<>();
-        transactions.forEach(transaction -> collect(current(transaction.source()), files));
-        return changed.keySet().stream()
-                .filter(name -> !files.containsKey(name))
+    /** Names of the changed files of a version of the protocol; the versions have no file in common. */
+    public List<String> filesOfVersion(int version) {
+        return changed.entrySet().stream()
+                .filter(file -> file.getValue().version() == version)
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
     private Source current(Source shipped) {
-        String text = changed.get(shipped.name());
-        return text == null ? shipped : Source.of(shipped.name(), text);
+        ChangedFile file = changed.get(shipped.name());
+        return file == null ? shipped : Source.of(shipped.name(), file.text());
     }
 
     /** Whether the same files have the same texts. */

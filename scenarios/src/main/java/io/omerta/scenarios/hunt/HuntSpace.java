@@ -16,10 +16,10 @@ import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.schema.ChoiceSchema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -158,7 +158,7 @@ final class HuntSpace {
             add(
                     Kind.BEHAVIOUR,
                     Behaviour.ofVersion(protocol.version()).stream()
-                            .map(HuntSpace::name)
+                            .map(ChoiceSchema::word)
                             .toList(),
                     sessions.isMetered() ? 1 : 2);
             if (!answers.isEmpty()) {
@@ -225,10 +225,6 @@ final class HuntSpace {
                     + METERED_AMOUNTS.get(stream.nextInt(METERED_AMOUNTS.size())) + "}");
         }
         add(Kind.AWAY, absences, 2);
-    }
-
-    private static String name(Behaviour behaviour) {
-        return behaviour.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** @param nothing how often nothing is chosen, for each time that something is */

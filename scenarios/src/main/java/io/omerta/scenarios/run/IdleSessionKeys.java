@@ -1,15 +1,13 @@
 package io.omerta.scenarios.run;
 
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.SessionsSpec.Knowledge;
 import io.omerta.sim.network.workload.SessionsSpec.Metered;
-import java.util.ArrayList;
+import io.omerta.sim.schema.ChoiceSchema;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -62,12 +60,11 @@ final class IdleSessionKeys {
     }
 
     private static void addChanges(String key, SessionProtocol protocol, SessionsSpec spec, List<String> idle) {
-        List<ShippedTransactions> run = new ArrayList<>(ShippedTransactions.ofVersion(protocol.version()));
-        if (hasVersion1(spec)) {
-            run.addAll(ShippedTransactions.ofVersion(1));
-        }
-        for (String file : protocol.changes().filesOutside(run)) {
-            idle.add(sentence(key + " of " + file, "only " + otherVersion(spec) + " runs that file"));
+        int other = spec.isMetered() ? 1 : 2;
+        if (!spec.runsVersion(other)) {
+            for (String file : protocol.changes().filesOfVersion(other)) {
+                idle.add(sentence(key + " of " + file, "only " + otherVersion(spec) + " runs that file"));
+            }
         }
     }
 
@@ -76,15 +73,12 @@ final class IdleSessionKeys {
         String lack =
                 switch (behaviour.needs()) {
                     case NOTHING -> "";
-                    case VERSION_1 -> hasVersion1(spec) ? "" : otherVersion(spec);
-                    case VERSION_2 -> spec.isMetered() ? "" : otherVersion(spec);
+                    case VERSION_1 -> spec.runsVersion(1) ? "" : otherVersion(spec);
+                    case VERSION_2 -> spec.runsVersion(2) ? "" : otherVersion(spec);
                     case WHOLE_PEERS -> spec.isOfWholePeers() ? "" : "whole peers (\"knowledge: gossip\")";
                 };
         if (!lack.isEmpty()) {
-            idle.add(sentence(
-                    key + ".behaviour "
-                            + behaviour.name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                    "it needs " + lack));
+            idle.add(sentence(key + ".behaviour " + ChoiceSchema.word(behaviour), "it needs " + lack));
         }
         if (faulty.protocol() != null) {
             addChanges(key + ".changes", faulty.protocol(), spec, idle);
@@ -98,10 +92,6 @@ final class IdleSessionKeys {
         if (spec.eclipse() != null && !spec.isMetered() && spec.knowledge() != Knowledge.GOSSIP) {
             idle.add(sentence("eclipse", "nodes have neighbours only with \"knowledge: gossip\""));
         }
-    }
-
-    private static boolean hasVersion1(SessionsSpec spec) {
-        return !spec.isMetered() || spec.metered().fromNanos() > 0;
     }
 
     private static String otherVersion(SessionsSpec spec) {

@@ -24,9 +24,14 @@ public record ChoiceSchema<T>(Map<String, T> options) implements SchemaNode<T> {
     public static <E extends Enum<E>> ChoiceSchema<E> of(Class<E> type) {
         Map<String, E> options = new LinkedHashMap<>();
         for (E constant : type.getEnumConstants()) {
-            options.put(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'), constant);
+            options.put(word(constant), constant);
         }
         return new ChoiceSchema<>(options);
+    }
+
+    /** How a scenario writes a constant. */
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** A single word. */

@@ -109,8 +109,8 @@ final class SessionProperties {
             return spec.protocol().transactions();
         }
         return spec.protocol().known().stream()
-                .filter(transaction -> TransactionId.version(transaction.model().id()) == 2
-                        || spec.metered().fromNanos() > 0)
+                .filter(transaction -> spec.runsVersion(
+                        TransactionId.version(transaction.model().id())))
                 .toList();
     }
 

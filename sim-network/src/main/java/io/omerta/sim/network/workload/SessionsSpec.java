@@ -363,6 +363,11 @@ public record SessionsSpec(
         return protocol.version() == 2;
     }
 
+    /** Whether nodes run the transactions of a version: that of the protocol, and the first until the second begins. */
+    public boolean runsVersion(int version) {
+        return version == protocol.version() || (version == 1 && metered.fromNanos() > 0);
+    }
+
     /** Whether nodes are whole peers, who never fall silent. */
     public boolean isOfWholePeers() {
         return isMetered() || knowledge == Knowledge.OWN || knowledge == Knowledge.GOSSIP;

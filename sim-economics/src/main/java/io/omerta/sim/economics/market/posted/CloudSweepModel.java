@@ -4,6 +4,7 @@ import io.omerta.sim.economics.study.StepLoop;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.MatrixPanel;
 import io.omerta.sim.study.Panel;
@@ -11,7 +12,6 @@ import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.DoublePredicate;
 
 /** One replication of a {@link CloudSweepStudy}: every cell with the same luck. */
@@ -23,9 +23,8 @@ final class CloudSweepModel implements ReplicationModel {
 
     private static final List<TaskValues> LAWS = List.of(TaskValues.values());
 
-    private static final List<String> VALUES = LAWS.stream()
-            .map(values -> values.name().toLowerCase(Locale.ROOT).replace('_', '-'))
-            .toList();
+    private static final List<String> VALUES =
+            LAWS.stream().map(ChoiceSchema::word).toList();
 
     private final List<CloudSweepStudy.Row> rows;
     private final MarketPair[][] markets;
