@@ -34,7 +34,8 @@ public record MoneyTerms(
     /** The latest time that a statement may name, in seconds: some ten thousand years from now. */
     public static final long TIME_MAX = 1L << 38;
 
-    private static final long STAMP_MAX = 1_000_000_000L;
+    /** The greatest stamp, and the greatest fee, in micro-credits. */
+    public static final long STAMP_MAX = 1_000_000_000L;
 
     /** @throws IllegalArgumentException if an amount is negative, or so great that sums might not fit into 64 bits */
     public MoneyTerms {

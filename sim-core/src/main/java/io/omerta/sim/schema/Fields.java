@@ -4,7 +4,6 @@ import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The values of an object's keys, defaults put in. */
@@ -29,7 +28,20 @@ public final class Fields {
 
     /** The value of a key that is required or has a default. */
     public <T> T get(Key<T> key) {
-        return Objects.requireNonNull(find(key), key.name());
+        T value = find(key);
+        if (value == null) {
+            throw new NoValue(key.name());
+        }
+        return value;
+    }
+
+    /** Of a key that was left out or has a problem. */
+    static final class NoValue extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        NoValue(String key) {
+            super("the key \"" + key + "\" has no value");
+        }
     }
 
     /** The value of a key; null if it was left out or has a problem. */

@@ -69,7 +69,7 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
      * @param noun what it is, with its article
      * @param keys in the order in which they are printed
      * @param binder makes the value; called only when no key has a problem. What goes wrong between keys it may report
-     *     itself, and then gives null
+     *     itself, and then gives null, or throw as an {@link IllegalArgumentException}
      */
     public static <T> ObjectSchema<T> of(String noun, List<Key<?>> keys, Function<Fields, T> binder) {
         return new ObjectSchema<>(noun, keys, false, List.of(), fields -> {}, binder);
@@ -127,14 +127,34 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
         if (!alternatives.isEmpty()) {
             whole &= checkAlternatives(fields, mapping);
         }
-        check.accept(fields);
+        checkAcrossKeys(fields, whole);
         if (!whole || reading.problems().count() > problemsBefore) {
             return null;
         }
-        @Nullable T value = binder.apply(fields);
+        @Nullable T value = bind(fields);
         return value == null || reading.problems().count() > problemsBefore
                 ? null
                 : new Bound<>(value, new Resolved.Fields(resolved));
+    }
+
+    private void checkAcrossKeys(Fields fields, boolean whole) {
+        try {
+            check.accept(fields);
+        } catch (Fields.NoValue missing) {
+            if (whole) { // else it is of a key whose problem has been told
+                throw missing;
+            }
+        }
+    }
+
+    /** What a constructor refuses is a problem of this place in the file. */
+    private @Nullable T bind(Fields fields) {
+        try {
+            return binder.apply(fields);
+        } catch (IllegalArgumentException refused) {
+            fields.reading().problem(fields.span(), fields.reading().label() + ": " + refused.getMessage(), "");
+            return null;
+        }
     }
 
     /** The alternative that is meant: the first of which a key is given. */

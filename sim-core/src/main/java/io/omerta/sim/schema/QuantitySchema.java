@@ -55,6 +55,11 @@ public record QuantitySchema(Dimension dimension, long min, long max, boolean fo
         return new QuantitySchema(Dimension.MONEY, minMicros, LARGEST, false);
     }
 
+    /** From nothing up to a limit. */
+    public static QuantitySchema moneyAtMost(long maxMicros) {
+        return new QuantitySchema(Dimension.MONEY, 0, maxMicros, false);
+    }
+
     @Override
     public @Nullable Bound<Long> read(YamlNode node, Reading reading) {
         if (!(node instanceof YamlNode.Scalar scalar) || scalar.isNull() || scalar.isBoolean()) {

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.schema.BooleanSchema;
@@ -120,7 +121,7 @@ public final class PaymentsSchema implements WorkloadKinds {
 
     private static final Key<Long> STAMP = Key.withDefault(
             "stamp",
-            QuantitySchema.moneyAtLeast(0),
+            QuantitySchema.moneyAtMost(MoneyTerms.STAMP_MAX),
             "0.01 cr",
             "What each lock holds for 30 days besides its amount, so that a flood of locks ties up money.");
     private static final Key<Boolean> ON_ARRIVAL = Key.withDefault(
