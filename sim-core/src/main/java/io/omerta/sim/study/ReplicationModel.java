@@ -14,6 +14,14 @@ public interface ReplicationModel {
      */
     boolean finished();
 
+    /**
+     * What was to be done and is not, once the run has ended, as {@link Undone} says it; empty if nothing, and for a model that goes on
+     * for ever. A run warns of it.
+     */
+    default String undone() {
+        return "";
+    }
+
     /** The warm-up is over: what was observed so far does not count. */
     default void warmUpEnded() {}
 

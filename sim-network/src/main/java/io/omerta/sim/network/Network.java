@@ -188,6 +188,11 @@ public final class Network {
         return states.isUp(node);
     }
 
+    /** Whether the node is up and not paused: only then does it do anything of its own accord. */
+    public boolean isAwake(int node) {
+        return states.isAwake(node);
+    }
+
     public void addObserver(NetworkObserver observer) {
         observers = Arrays.copyOf(observers, observers.length + 1);
         observers[observers.length - 1] = observer;
@@ -406,17 +411,24 @@ public final class Network {
         long duplicated = 0;
         long delivered = 0;
         long dropped = 0;
-        long[] inFlight = {states.heldMessages()};
+        long inFlight = states.heldMessages();
         for (Kind kind : kinds) {
             sent += kind.traffic.sent();
             duplicated += kind.traffic.duplicated();
             delivered += kind.traffic.delivered();
             dropped += kind.traffic.dropped();
-            for (int type : new int[] {kind.delivery, kind.downlink}) {
-                kernel.forEachPending(type, (handle, time, source, target, a, b, c, body) -> inFlight[0]++);
-            }
+            inFlight += travelling(kind.index);
         }
-        return new Accounting(sent, duplicated, delivered, dropped, inFlight[0]);
+        return new Accounting(sent, duplicated, delivered, dropped, inFlight);
+    }
+
+    /** Messages of a kind that have not reached their node yet. Looks at every pending event: not for frequent use. */
+    public long travelling(int kind) {
+        long[] count = {0};
+        for (int type : new int[] {kinds[kind].delivery, kinds[kind].downlink}) {
+            kernel.forEachPending(type, (handle, time, source, target, a, b, c, body) -> count[0]++);
+        }
+        return count[0];
     }
 
     /** What faults do to nodes, for a {@link io.omerta.sim.network.fault.FaultInjector}. */

@@ -68,6 +68,10 @@ final class NodeStates {
         return crashes[node] == 0;
     }
 
+    boolean isAwake(int node) {
+        return crashes[node] == 0 && pauses[node] == 0;
+    }
+
     boolean holdsMessages(int node) {
         return pauses[node] > 0 || clogs[node] > 0;
     }

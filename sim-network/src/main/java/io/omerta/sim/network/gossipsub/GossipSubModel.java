@@ -1,8 +1,11 @@
 package io.omerta.sim.network.gossipsub;
 
 import io.omerta.sim.network.Network;
+import io.omerta.sim.network.NodeLifecycle;
+import io.omerta.sim.network.gossipsub.RecentMessages.Seen;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.workload.Audience;
+import io.omerta.sim.network.workload.Initiators;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Chart;
@@ -12,15 +15,17 @@ import io.omerta.sim.stats.Tally;
 import io.omerta.sim.study.CountPanel;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.ReplicationModel;
+import io.omerta.sim.study.Undone;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes that keep their meshes at each heartbeat, and pass messages on in them. */
-final class GossipSubModel implements ReplicationModel {
+final class GossipSubModel implements ReplicationModel, NodeLifecycle {
     private static final int CONTROL_BYTES = 40;
     private static final int ID_BYTES = 40;
     private static final int HISTORY_GOSSIPED = 3;
@@ -29,7 +34,10 @@ final class GossipSubModel implements ReplicationModel {
 
     private final GossipSubSpec spec;
     private final Network network;
+    private final Overlay overlay;
     private final Peers[] peers;
+    private final RecentMessages recent;
+    private final Initiators publishers;
     private final RandomStream[] streams;
     private final RandomStream publishing;
     private final boolean[] withholds;
@@ -42,13 +50,16 @@ final class GossipSubModel implements ReplicationModel {
     private final int want;
     private final int heartbeat;
     private final Tally hops = new Tally();
-    private final Tally coverage = new Tally();
     private final DelayHistogram delays = new DelayHistogram(LONGEST_NANOS);
     private final double[] byHops = new double[MOST_HOPS + 1];
     private long duplicates;
     private long repaired;
     private long received;
-    private int live;
+
+    /** Messages that have had their time to spread, which are the first ones. */
+    private int aged;
+
+    private boolean finished;
 
     /** A message, and who has it. */
     private static final class Message {
@@ -67,6 +78,8 @@ final class GossipSubModel implements ReplicationModel {
         this.audience = new Audience(network);
         this.streams = streams.streams("gossipsub.node", nodes);
         this.publishing = streams.stream("gossipsub.publish");
+        this.overlay = overlay;
+        this.recent = new RecentMessages(nodes, HISTORY_GOSSIPED * spec.heartbeatNanos());
         this.peers = new Peers[nodes];
         Arrays.setAll(peers, node -> new Peers(overlay, node));
         RandomStream withholding = streams.stream("gossipsub.withhold");
@@ -74,6 +87,7 @@ final class GossipSubModel implements ReplicationModel {
         for (int node = 0; node < nodes; node++) {
             withholds[node] = withholding.nextBernoulli(spec.withholding());
         }
+        this.publishers = new Initiators(network, streams.stream("gossipsub.substitute"), node -> !withholds[node]);
         // Payload of data: hops << 32 | message, the sign marking what gossip has asked for.
         this.data = network.messageKind("message", this::received);
         this.graft = network.messageKind("graft", (to, from, payload, size, body) -> grafted(to, from));
@@ -81,6 +95,7 @@ final class GossipSubModel implements ReplicationModel {
         this.have = network.messageKind("ihave", this::offered);
         this.want = network.messageKind("iwant", this::wanted);
         this.heartbeat = network.timerKind("heartbeat", (node, unused) -> beat(node));
+        network.addLifecycle(this);
     }
 
     private int place(int node, int peer) {
@@ -90,9 +105,13 @@ final class GossipSubModel implements ReplicationModel {
     @Override
     public void start() {
         for (int node = 0; node < network.nodes(); node++) {
-            network.startTimer(node, heartbeat, (long) (streams[node].nextDouble() * spec.heartbeatNanos()), 0);
+            startBeating(node);
         }
         publishAfter(GossipSubSpec.SETTLING * spec.heartbeatNanos());
+    }
+
+    private void startBeating(int node) {
+        network.startTimer(node, heartbeat, (long) (streams[node].nextDouble() * spec.heartbeatNanos()), 0);
     }
 
     private void publishAfter(long nanos) {
@@ -101,36 +120,37 @@ final class GossipSubModel implements ReplicationModel {
     }
 
     private void publish() {
-        int node = publishing.nextInt(network.nodes());
-        while (withholds[node]) {
-            node = publishing.nextInt(network.nodes());
-        }
-        Message message = new Message(network.kernel().now());
-        message.holders.set(node);
-        messages.add(message);
+        long now = network.kernel().now();
+        int number = messages.size();
+        messages.add(new Message(now));
         audience.gathers();
-        live++;
-        for (int peer : spec.flood() ? peers[node].all() : peers[node].mesh()) {
-            send(node, peer, messages.size() - 1, 1, false);
+        int node = publishers.of(publishing.nextInt(network.nodes()));
+        if (node != Initiators.NOBODY) {
+            messages.get(number).holders.set(node);
+            recent.add(node, new Seen(number, 0, now));
+            for (int peer : spec.flood() ? peers[node].connected() : peers[node].mesh()) {
+                send(node, peer, number, 1, false);
+            }
         }
-        int number = messages.size() - 1;
-        // By then whoever gossip can reach has it.
-        network.kernel()
-                .scheduleControl(
-                        network.kernel().now() + 2 * HISTORY_GOSSIPED * spec.heartbeatNanos(),
-                        "count",
-                        () -> count(number));
+        network.kernel().scheduleControl(now + 2 * HISTORY_GOSSIPED * spec.heartbeatNanos(), "count", () -> {
+            if (++aged == spec.messages()) {
+                endAtRest();
+            }
+        });
         if (messages.size() < spec.messages()) {
             publishAfter(0);
         }
     }
 
-    private void count(int number) {
-        int holders = messages.get(number).holders.cardinality();
-        coverage.add((double) holders / network.nodes());
-        live--;
-        if (finished()) {
+    /** Heartbeats never end: the run does when no message can reach another node. */
+    private void endAtRest() {
+        long now = network.kernel().now();
+        finished =
+                recent.areOver(now) && IntStream.of(data, have, want).allMatch(kind -> network.travelling(kind) == 0);
+        if (finished) {
             network.kernel().stop();
+        } else {
+            network.kernel().scheduleControl(now + spec.heartbeatNanos(), "count", this::endAtRest);
         }
     }
 
@@ -154,15 +174,14 @@ final class GossipSubModel implements ReplicationModel {
         message.holders.set(to);
         received++;
         repaired += asked ? 1 : 0;
-        if (overHops < MOST_HOPS) { // those over gossip are not known
-            hops.add(overHops);
-        }
-        byHops[Math.min(overHops, asked ? MOST_HOPS : MOST_HOPS - 1)]++;
+        hops.add(overHops);
+        byHops[asked ? MOST_HOPS : Math.min(overHops, MOST_HOPS - 1)]++;
         delays.add(network.kernel().now() - message.published);
         if (!withholds[to]) {
+            recent.add(to, new Seen(number, overHops, network.kernel().now()));
             for (int peer : peers[to].mesh()) {
                 if (peer != from) {
-                    send(to, peer, number, Math.min(overHops + 1, MOST_HOPS), false);
+                    send(to, peer, number, overHops + 1, false);
                 }
             }
         }
@@ -170,6 +189,9 @@ final class GossipSubModel implements ReplicationModel {
 
     private void grafted(int node, int peer) {
         int place = place(node, peer);
+        if (!peers[node].isConnected(place)) {
+            return;
+        }
         boolean welcome = !spec.scoring() || peers[node].mayGraft(place);
         if (welcome && peers[node].meshSize() < spec.highDegree()) {
             peers[node].graft(place);
@@ -182,7 +204,7 @@ final class GossipSubModel implements ReplicationModel {
         network.startTimer(node, heartbeat, spec.heartbeatNanos(), 0);
         Peers own = peers[node];
         RandomStream stream = streams[node];
-        own.fade(live > 0);
+        own.fade(aged < messages.size());
         if (spec.scoring()) {
             for (int place = 0; place < own.all().length; place++) {
                 if (own.inMesh(place) && own.score(place) < 0) {
@@ -210,42 +232,73 @@ final class GossipSubModel implements ReplicationModel {
 
     /** Tells some peers outside the mesh which of the latest messages the node has. */
     private void gossip(int node) {
-        long oldest = network.kernel().now() - HISTORY_GOSSIPED * spec.heartbeatNanos();
-        BitSet held = new BitSet();
-        for (int i = messages.size() - 1; i >= 0 && messages.get(i).published >= oldest; i--) {
-            held.set(i, messages.get(i).holders.get(node));
-        }
-        if (held.isEmpty() || withholds[node]) {
+        Seen[] held = recent.of(node, network.kernel().now());
+        if (held.length == 0) {
             return;
         }
         for (int place : peers[node].some(false, spec.lazyDegree(), streams[node])) {
-            network.send(node, peers[node].all()[place], have, CONTROL_BYTES + ID_BYTES * held.cardinality(), 0, held);
+            network.send(node, peers[node].all()[place], have, CONTROL_BYTES + ID_BYTES * held.length, 0, held);
         }
     }
 
     private void offered(int to, int from, long payload, int size, @Nullable Object body) {
-        BitSet lacked = new BitSet();
-        lacked.or((BitSet) Objects.requireNonNull(body));
-        for (int i = lacked.nextSetBit(0); i >= 0; i = lacked.nextSetBit(i + 1)) {
-            lacked.set(i, !messages.get(i).holders.get(to));
-        }
-        if (!lacked.isEmpty()) {
-            network.send(to, from, want, CONTROL_BYTES + ID_BYTES * lacked.cardinality(), 0, lacked);
+        Seen[] lacked = Arrays.stream((Seen[]) Objects.requireNonNull(body))
+                .filter(seen -> !messages.get(seen.message()).holders.get(to))
+                .toArray(Seen[]::new);
+        if (lacked.length > 0) {
+            network.send(to, from, want, CONTROL_BYTES + ID_BYTES * lacked.length, 0, lacked);
         }
     }
 
     private void wanted(int to, int from, long payload, int size, @Nullable Object body) {
-        ((BitSet) Objects.requireNonNull(body)).stream().forEach(message -> send(to, from, message, MOST_HOPS, true));
+        for (Seen seen : (Seen[]) Objects.requireNonNull(body)) {
+            send(to, from, seen.message(), seen.hops() + 1, true);
+        }
+    }
+
+    /** Its connections break, and it forgets its mesh, its scores and what it had to tell. */
+    @Override
+    public void onCrash(int node, boolean durableStateLost) {
+        recent.forget(node);
+        peers[node] = new Peers(overlay, node);
+        for (int peer : peers[node].all()) {
+            connection(node, peer, false);
+        }
+    }
+
+    @Override
+    public void onRestart(int node) {
+        for (int peer : peers[node].all()) {
+            connection(node, peer, network.isUp(peer));
+        }
+        startBeating(node);
+    }
+
+    private void connection(int node, int peer, boolean holds) {
+        peers[node].connection(place(node, peer), holds);
+        peers[peer].connection(place(peer, node), holds);
     }
 
     @Override
     public boolean finished() {
-        return messages.size() == spec.messages() && live == 0;
+        return finished;
+    }
+
+    @Override
+    public String undone() {
+        return Undone.of(messages.size(), spec.messages(), "messages");
     }
 
     @Override
     public List<Observation> observations() {
-        double meshes = Arrays.stream(peers).mapToInt(Peers::meshSize).average().orElse(Double.NaN);
+        double meshes = IntStream.range(0, network.nodes())
+                .filter(network::isUp)
+                .map(node -> peers[node].meshSize())
+                .average()
+                .orElse(Double.NaN);
+        Tally coverage = new Tally();
+        messages.subList(0, aged)
+                .forEach(message -> coverage.add((double) message.holders.cardinality() / network.nodes()));
         return List.of(
                 new Observation("gossipsub.coverage", "nodes that have a message", "", coverage.mean()),
                 audience.coverage(

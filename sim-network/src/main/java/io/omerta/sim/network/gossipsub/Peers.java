@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The peers of one node, by their place among its neighbours: who is in its mesh, and what it thinks of them. Of the parameters
@@ -20,6 +21,10 @@ final class Peers {
 
     private final int[] nodes;
     private final BitSet mesh = new BitSet();
+
+    /** Those that are down, to which there is no connection. */
+    private final BitSet gone = new BitSet();
+
     private final double[] first;
     private final double[] delivered;
     private final int[] sinceGraft;
@@ -49,6 +54,23 @@ final class Peers {
 
     int[] all() {
         return nodes;
+    }
+
+    int[] connected() {
+        return IntStream.range(0, nodes.length)
+                .filter(this::isConnected)
+                .map(place -> nodes[place])
+                .toArray();
+    }
+
+    boolean isConnected(int place) {
+        return !gone.get(place);
+    }
+
+    /** A connection breaks, and the place in the mesh is lost with it, or is made again. */
+    void connection(int place, boolean holds) {
+        gone.set(place, !holds);
+        mesh.clear(place);
     }
 
     int meshSize() {
@@ -109,14 +131,14 @@ final class Peers {
         }
     }
 
-    /** Places of random peers that are in the mesh or not, at most so many. */
+    /** Places of random connected peers that are in the mesh or not, at most so many. */
     List<Integer> some(boolean inMesh, int count, RandomStream stream) {
         int[] places = new int[nodes.length];
         Arrays.setAll(places, i -> i);
         stream.shuffle(places);
         List<Integer> chosen = new ArrayList<>();
         for (int place : places) {
-            if (chosen.size() < count && mesh.get(place) == inMesh) {
+            if (chosen.size() < count && mesh.get(place) == inMesh && isConnected(place)) {
                 chosen.add(place);
             }
         }

@@ -10,9 +10,13 @@ import io.omerta.sim.stats.Tally;
 import io.omerta.sim.study.CountPanel;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.ReplicationModel;
+import io.omerta.sim.study.Undone;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Iterative lookups of random nodes by random nodes. A lookup ends when the node that it looks for has answered. */
@@ -27,6 +31,7 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
     private final boolean[] silent;
     private final RandomStream draws;
     private final List<Lookup> lookups = new ArrayList<>();
+    private final Set<Lookup> open = new LinkedHashSet<>();
     private final int request;
     private final int answer;
     private final int timeout;
@@ -68,19 +73,22 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
     }
 
     private void begin() {
-        int target = running(-1);
-        int origin = running(target);
+        int target = any(-1, network::isUp);
+        int origin = any(target, network::isAwake);
         Lookup lookup = new Lookup(origin, target, network.kernel().now(), contacts, spec.bucket());
         lookups.add(lookup);
-        lookup.hear(contacts.closest(origin, target, spec.bucket()), 0);
+        open.add(lookup);
+        if (network.isAwake(origin)) { // else nobody is, and the lookup fails for want of someone to ask
+            lookup.hear(contacts.closest(origin, target, spec.bucket()), 0);
+        }
         goOn(lookup, lookups.size() - 1);
         scheduleNext();
     }
 
-    /** A random node that is up, if there is one but for another. */
-    private int running(int except) {
+    /** A random node that is fit, if there is one but for another. */
+    private int any(int except, IntPredicate fit) {
         int node = draws.nextInt(network.nodes());
-        for (int tries = 0; tries < 1000 && (node == except || !network.isUp(node)); tries++) {
+        for (int tries = 0; tries < 1000 && (node == except || !fit.test(node)); tries++) {
             node = draws.nextInt(network.nodes());
         }
         return node == except ? (node + 1) % network.nodes() : node;
@@ -89,10 +97,7 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
     /** Its lookups are gone with it. */
     @Override
     public void onCrash(int node, boolean durableStateLost) {
-        lookups.stream()
-                .filter(lookup -> lookup.origin == node && !lookup.done)
-                .toList()
-                .forEach(lookup -> end(lookup, -1));
+        open.stream().filter(lookup -> lookup.origin == node).toList().forEach(lookup -> end(lookup, -1));
     }
 
     private void goOn(Lookup lookup, int number) {
@@ -120,8 +125,8 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
     private void answered(int to, int from, long number, int size, @Nullable Object body) {
         Lookup lookup = lookups.get((int) number);
         Lookup.Candidate candidate = lookup.of(from);
-        if (lookup.done || candidate.silent || body == null) {
-            return; // too late
+        if (lookup.done || candidate.silent || candidate.answered || body == null) {
+            return; // too late, or a copy
         }
         candidate.answered = true;
         lookup.underWay--;
@@ -146,6 +151,7 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
     /** @param over hops to the target, or -1 if it was not found */
     private void end(Lookup lookup, int over) {
         lookup.done = true;
+        open.remove(lookup);
         ended++;
         messages.add(lookup.asked);
         if (over >= 0) {
@@ -162,6 +168,11 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
     @Override
     public boolean finished() {
         return ended == spec.lookups();
+    }
+
+    @Override
+    public String undone() {
+        return Undone.of(ended, spec.lookups(), "lookups");
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.omerta.sim.network.mempool;
 
 import io.omerta.sim.network.Network;
+import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.overlay.Overlay;
+import io.omerta.sim.network.workload.Initiators;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Chart;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Every node hears of every transaction, by flooding; who finds a block takes those that pay most of what it has heard of. A
  * fee is given by its rank, uniform in [0, 1): only the order counts.
  */
-final class MempoolModel implements ReplicationModel {
+final class MempoolModel implements ReplicationModel, NodeLifecycle {
     private static final int CLASSES = 10;
 
     private final MempoolSpec spec;
@@ -29,6 +31,7 @@ final class MempoolModel implements ReplicationModel {
     private final RandomStream arrivals;
     private final RandomStream fees;
     private final RandomStream blocks;
+    private final Initiators initiators;
     private final int announce;
     private final Tally[] waits = new Tally[CLASSES];
     private final TreeSet<Transaction> waiting = new TreeSet<>(
@@ -45,7 +48,9 @@ final class MempoolModel implements ReplicationModel {
         this.arrivals = streams.stream("mempool.arrival");
         this.fees = streams.stream("mempool.fee");
         this.blocks = streams.stream("mempool.block");
+        this.initiators = new Initiators(network, streams.stream("mempool.substitute"));
         this.announce = network.messageKind("transaction", this::heard);
+        network.addLifecycle(this);
         clear();
     }
 
@@ -71,12 +76,14 @@ final class MempoolModel implements ReplicationModel {
     }
 
     private void arrive() {
-        int node = arrivals.nextInt(network.nodes());
+        int node = initiators.of(arrivals.nextInt(network.nodes()));
         Transaction transaction =
                 new Transaction(arrived++, fees.nextDouble(), network.kernel().now(), new BitSet());
-        transaction.knownTo().set(node);
-        waiting.add(transaction);
-        tell(node, transaction, -1);
+        if (node != Initiators.NOBODY) {
+            transaction.knownTo().set(node);
+            waiting.add(transaction);
+            tell(node, transaction, -1);
+        }
     }
 
     private void tell(int node, Transaction transaction, int except) {
@@ -91,7 +98,7 @@ final class MempoolModel implements ReplicationModel {
     private void heard(int to, int from, long number, int size, @Nullable Object body) {
         if (body instanceof Transaction transaction && !transaction.knownTo().get(to)) {
             transaction.knownTo().set(to);
-            if (overlay.degree(to) < network.nodes() - 1) { // else the first has told everybody
+            if (!overlay.isComplete()) { // else the first has told everybody
                 tell(to, transaction, from);
             }
         }
@@ -99,6 +106,9 @@ final class MempoolModel implements ReplicationModel {
 
     private void mine() {
         int miner = blocks.nextInt(network.nodes());
+        if (!network.isAwake(miner)) {
+            return;
+        }
         List<Transaction> taken = waiting.stream()
                 .filter(transaction -> transaction.knownTo().get(miner))
                 .limit(spec.capacity())
@@ -108,6 +118,13 @@ final class MempoolModel implements ReplicationModel {
             mined++;
             waits[(int) (transaction.fee() * CLASSES)].add(
                     (double) (network.kernel().now() - transaction.atNanos()) / spec.intervalNanos());
+        }
+    }
+
+    @Override
+    public void onCrash(int node, boolean durableStateLost) {
+        if (durableStateLost) {
+            waiting.forEach(transaction -> transaction.knownTo().clear(node));
         }
     }
 

@@ -14,6 +14,7 @@ import io.omerta.sim.stats.Tally;
 import io.omerta.sim.study.CountPanel;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.ReplicationModel;
+import io.omerta.sim.study.Undone;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,10 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
     private final int[] tied;
 
     private final @Nullable SelfishMiner[] selfish;
-    private final boolean[] relays;
+
+    /** Not where a miner tells everybody itself. */
+    private final boolean relays;
+
     private final int block;
     private final int timer;
     private final Tally reorganisations = new Tally();
@@ -63,10 +67,7 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
             power[node] = pool.power();
             selfish[node] = pool.strategy() == Strategy.SELFISH ? new SelfishMiner(tree) : null;
         }
-        this.relays = new boolean[nodes];
-        for (int node = 0; node < nodes; node++) {
-            relays[node] = overlay.degree(node) < nodes - 1; // else the miner has told everybody
-        }
+        this.relays = !overlay.isComplete();
         this.block = network.messageKind("block", this);
         this.timer = network.timerKind("block found", (node, unused) -> found(node));
         network.addLifecycle(this);
@@ -133,7 +134,7 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
                 depths[Math.min(depth, DEEPEST_SHOWN) - 1]++;
             }
             heads[to] = heard;
-            if (relays[to]) {
+            if (relays) {
                 publish(to, heard, from);
             }
         }
@@ -158,6 +159,11 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
     @Override
     public boolean finished() {
         return tree.height(best) >= spec.blocks();
+    }
+
+    @Override
+    public String undone() {
+        return Undone.of(tree.height(best), spec.blocks(), "blocks");
     }
 
     @Override

@@ -30,8 +30,8 @@ final class SelfishMiner {
         boolean tied = tree.height(head) == tree.height(publicHead);
         head = block;
         branch++;
-        if (tied && branch == 2) {
-            return publish(head, true); // wins the race that its first block had begun
+        if (tied && branch >= 2) {
+            return publish(head, true); // wins the race that its other blocks had begun
         }
         return 0;
     }
@@ -45,14 +45,15 @@ final class SelfishMiner {
         if (tree.height(block) <= tree.height(publicHead)) {
             return 0;
         }
-        int lead = tree.height(head) - tree.height(publicHead);
+        // What is left of the lead: after an outage the others may be several blocks further.
+        int lead = tree.height(head) - tree.height(block);
         publicHead = block;
-        if (lead <= 0) {
+        if (lead < 0) {
             head = block;
             branch = 0;
             return 0;
         }
-        return lead <= 2 ? publish(head, lead == 2) : publish(tree.ancestor(head, tree.height(block)), false);
+        return lead <= 1 ? publish(head, lead == 1) : publish(tree.ancestor(head, tree.height(block)), false);
     }
 
     /** @param wins whether everybody will follow, so that the next block parts the chains anew */

@@ -35,6 +35,11 @@ public sealed interface Overlay permits AdjacencyArrays, CompleteOverlay {
     /** Number of links, each counted once. */
     long links();
 
+    /** Whether everyone is everyone's neighbour. */
+    default boolean isComplete() {
+        return links() == nodes() * (nodes() - 1L) / 2;
+    }
+
     /** Number of neighbours of a node. */
     int degree(int node);
 

@@ -98,6 +98,7 @@ final class Parties {
         Session session =
                 new Session(number, SessionId.of(signers[opener].peerId(), salt, hasher), nowNanos, this::drawn);
         seated.forEach((role, nodes) -> {
+            session.cast(role);
             for (int node : nodes) {
                 session.add(
                         new Member(session, session.members.size(), node, signers[node].peerId(), runs(node), role));

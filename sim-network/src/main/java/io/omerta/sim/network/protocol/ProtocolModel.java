@@ -28,6 +28,7 @@ import io.omerta.sim.study.Coverage;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.study.ReplicationModel;
+import io.omerta.sim.study.Undone;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -333,6 +334,11 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
     @Override
     public boolean finished() {
         return begun == spec.sessions() && open.isEmpty();
+    }
+
+    @Override
+    public String undone() {
+        return Undone.of(begun, spec.sessions(), "sessions");
     }
 
     @Override

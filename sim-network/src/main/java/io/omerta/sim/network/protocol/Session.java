@@ -36,6 +36,11 @@ final class Session implements Cast {
         this.words = words;
     }
 
+    /** A role is there though nobody may play it. */
+    void cast(String role) {
+        byRole.putIfAbsent(role, new ArrayList<>());
+    }
+
     void add(Member member) {
         members.add(member);
         byRole.computeIfAbsent(member.role(), role -> new ArrayList<>()).add(member);

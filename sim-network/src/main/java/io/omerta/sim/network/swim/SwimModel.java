@@ -29,6 +29,10 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
     private final long[] downSince;
     private final boolean[] firstProbe;
     private final int[] told;
+
+    /** With which each member has last joined: what is said of an earlier one is of a member that is no more. */
+    private final int[] firstIncarnation;
+
     private final int ping;
     private final int help;
     private final int ack;
@@ -54,6 +58,7 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
         Arrays.fill(downSince, -1);
         this.firstProbe = new boolean[nodes];
         this.told = new int[nodes];
+        this.firstIncarnation = new int[nodes];
         // Payloads: who wants to know << 32 | of whom.
         this.ping = network.messageKind("ping", this::pinged);
         this.help = network.messageKind("ping-req", this::askedForHelp);
@@ -149,6 +154,9 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
 
     private void learn(int node, Update update) {
         int member = update.member();
+        if (update.incarnation() < firstIncarnation[member]) {
+            return;
+        }
         if (member == node) {
             if (update.word() == Word.SUSPECT && update.incarnation() >= views[node].incarnation(node)) {
                 views[node].learn(new Update(node, Word.ALIVE, update.incarnation() + 1));
@@ -196,8 +204,10 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
     @Override
     public void onRestart(int node) {
         downSince[node] = -1;
-        for (View view : views) {
-            view.forget(node);
+        firstIncarnation[node] = views[node].incarnation(node) + 1;
+        for (int other = 0; other < views.length; other++) {
+            views[other].admit(node, firstIncarnation[node]);
+            answered[other] |= probed[other] == node; // the silence of the one before is not held against it
         }
         periods[node] = 0;
         network.startTimer(node, period, (long) (streams[node].nextDouble() * spec.periodNanos()), 0);

@@ -67,7 +67,8 @@ final class View {
     }
 
     /** A member is back, as another that has its name. */
-    void forget(int member) {
+    void admit(int member, int incarnation) {
+        incarnations[member] = incarnation;
         words[member] = Word.ALIVE;
         news.removeIf(passed -> passed.update.member() == member);
     }

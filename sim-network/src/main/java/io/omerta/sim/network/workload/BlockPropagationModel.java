@@ -12,6 +12,7 @@ import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
+import io.omerta.sim.study.Undone;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -118,13 +119,18 @@ final class BlockPropagationModel implements Workload, NodeLifecycle {
         return ledger.count() > spec.blocks() && kernel.pending() == 0;
     }
 
+    @Override
+    public String undone() {
+        return Undone.of(ledger.count() - 1L, spec.blocks(), "blocks");
+    }
+
     private void scheduleNextBlock() {
         long at = kernel.now() + mining.nextIntervalNanos();
         kernel.schedule(at, EventKernel.CONTROL, blockFound, mining.nextMiner(), ledger.count(), 0, 0, null);
     }
 
     private void blockFound(int miner) {
-        if (network.isUp(miner)) {
+        if (network.isAwake(miner)) {
             int found = ledger.create(tip[miner], kernel.now());
             audience.gathers();
             receive(found, miner);

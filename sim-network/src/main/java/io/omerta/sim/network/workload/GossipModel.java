@@ -9,9 +9,9 @@ import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Panel;
+import io.omerta.sim.study.Undone;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ final class GossipModel implements Workload, NodeLifecycle {
     private final Rumours rumours;
     private final Audience audience;
     private final RandomStream originStream;
-    private final RandomStream substituteStream;
+    private final Initiators initiators;
     private final RandomStream[] peerStreams;
     private final RandomStream[] repairStreams;
 
@@ -57,7 +57,7 @@ final class GossipModel implements Workload, NodeLifecycle {
         this.rumours = new Rumours(nodes, spec.messages());
         this.audience = new Audience(network);
         this.originStream = streams.stream("gossip.origin");
-        this.substituteStream = streams.stream("gossip.origin.substitute");
+        this.initiators = new Initiators(network, streams.stream("gossip.origin.substitute"));
         this.peerStreams = streams.streams("gossip.peers", nodes);
         this.repairStreams = streams.streams("gossip.repair", nodes);
         this.push = network.messageKind("rumour", this::onPush);
@@ -90,19 +90,18 @@ final class GossipModel implements Workload, NodeLifecycle {
                 && (spec.repair().enabled() ? rumours.complete() == rumours.started() : kernel.pending() == 0);
     }
 
+    @Override
+    public String undone() {
+        return Undone.of(rumours.started(), spec.messages(), "rumours");
+    }
+
     private void begin(int drawn) {
         int rumour = rumours.start(kernel.now());
         audience.gathers();
-        int origin = network.isUp(drawn) ? drawn : anybodyUp();
-        if (origin >= 0) {
+        int origin = initiators.of(drawn);
+        if (origin != Initiators.NOBODY) {
             hear(origin, rumour, -1, true);
         }
-    }
-
-    /** A rumour begins with somebody who is there to tell it; -1 if nobody is. */
-    private int anybodyUp() {
-        int[] up = IntStream.range(0, network.nodes()).filter(network::isUp).toArray();
-        return up.length == 0 ? -1 : up[substituteStream.nextInt(up.length)];
     }
 
     private void onPush(int to, int from, long rumour, int sizeBytes, @Nullable Object body) {
