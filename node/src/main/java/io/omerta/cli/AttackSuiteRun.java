@@ -9,6 +9,7 @@ import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.TraceHash;
 import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.scenarios.suite.AttackRecord;
 import io.omerta.scenarios.suite.AttackResult;
 import io.omerta.scenarios.suite.AttackSuite;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the attacks of a folder: a line for each as soon as it is known, and a report of all. */
 final class AttackSuiteRun {
+    /** Before what is said of an attack below its line. */
+    private static final String MARGIN = " ".repeat(5);
+
     private static final int OUTCOME_WIDTH = 14;
     private static final int LONGEST_TITLE = 60;
 
@@ -137,16 +141,16 @@ final class AttackSuiteRun {
                 print(verdict, attacked, entry);
             }
         }
+        Warnings.in(attacked.member().outcome().result()).forEach(warning -> out.println(MARGIN + warning));
     }
 
     private void print(Verdict verdict, Attacked attacked, Entry entry) {
         Terminal.Channel out = series.terminal().out();
-        String margin = " ".repeat(5);
         out.println(
-                margin + verdict.measured() + (verdict.evidence().isEmpty() ? "" : " (" + verdict.evidence() + ")"));
+                MARGIN + verdict.measured() + (verdict.evidence().isEmpty() ? "" : " (" + verdict.evidence() + ")"));
         if (!verdict.replay().isEmpty()) {
-            out.println(margin + "replay  " + verdict.replay());
-            trace(verdict, attacked, entry).ifPresent(trace -> out.println(margin + "trace   " + trace));
+            out.println(MARGIN + "replay  " + verdict.replay());
+            trace(verdict, attacked, entry).ifPresent(trace -> out.println(MARGIN + "trace   " + trace));
         }
     }
 

@@ -10,6 +10,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.run.IdleSettings;
 import io.omerta.scenarios.run.KnownReplications;
 import io.omerta.scenarios.run.UnmeasuredMetric;
 import io.omerta.sim.replication.CancellationToken;
@@ -71,6 +72,7 @@ final class HuntCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Scenario scenario = scenarioOptions.load();
         refuse(scenario);
+        IdleSettings.of(scenario).forEach(terminal.err()::println);
         try (Interruption interruption = new Interruption(terminal);
                 ProgressLine progress = new ProgressLine(terminal);
                 HuntTries tries = new HuntTries(tries(scenario))) {

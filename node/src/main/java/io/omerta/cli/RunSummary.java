@@ -7,8 +7,8 @@ import io.omerta.reports.html.ReportPage;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.run.CoverageTable;
 import io.omerta.scenarios.run.FigureChecks;
-import io.omerta.scenarios.run.IdleFaults;
 import io.omerta.scenarios.run.SwarmTable;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
@@ -44,9 +44,7 @@ final class RunSummary {
                 .print(result.verdicts().stream()
                         .filter(verdict -> verdict.outcome() != Outcome.HELD || !FigureChecks.isFigure(verdict))
                         .toList());
-        result.notes().stream()
-                .filter(note -> note.startsWith(IdleFaults.WARNING))
-                .forEach(note -> terminal.out().println("  " + note));
+        Warnings.in(result).forEach(note -> terminal.out().println("  " + note));
         terminal.out().println("");
         terminal.out().println("report  " + directory.resolve("index.html"));
         terminal.out().println("trace   " + result.manifest().traceSha256());

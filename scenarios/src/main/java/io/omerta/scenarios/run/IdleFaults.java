@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Faults that never struck, because every replication was over before: a run says nothing of them. */
-public final class IdleFaults {
-    /** What such a note begins with. */
-    public static final String WARNING = "Warning: ";
-
+final class IdleFaults {
     private IdleFaults() {}
 
     /** A note for each. */
@@ -30,12 +27,12 @@ public final class IdleFaults {
             for (int i = 0; i < mesh.faults().size(); i++) {
                 Fault fault = mesh.faults().get(i);
                 if (fault.at() > endSeconds * VirtualTime.SECOND) {
-                    notes.add(WARNING + "faults[" + i + "], a "
+                    notes.add(Warnings.note("faults[" + i + "], a "
                             + fault.getClass().getSimpleName().toLowerCase(Locale.ROOT) + " at "
                             + VirtualTime.format(fault.at())
                             + (variant.isEmpty() ? "" : " in variant " + variant)
                             + ", never struck: every replication had ended by "
-                            + VirtualTime.format((long) (endSeconds * VirtualTime.SECOND)));
+                            + VirtualTime.format((long) (endSeconds * VirtualTime.SECOND))));
                 }
             }
         }

@@ -2,7 +2,6 @@ package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
-import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.payment.PaymentsSpec;
@@ -18,33 +17,16 @@ import java.util.Map;
  * holds in the run says nothing of them.
  */
 public final class IdleSettings {
-    /** More variants are counted, not named. */
-    private static final int NAMES_MAX = 3;
-
     private IdleSettings() {}
 
-    /** A warning for each. */
-    public static List<String> of(Scenario scenario) {
-        return of(scenario.variants().isEmpty() ? List.of(new Variant("", Map.of(), scenario)) : scenario.variants());
-    }
-
     /** A warning for each, once for all variants that have it. */
-    public static List<String> of(List<Variant> variants) {
-        Map<String, List<String>> where = new LinkedHashMap<>();
-        for (Variant variant : variants) {
-            for (String setting : in(variant.scenario())) {
-                where.computeIfAbsent(setting, any -> new ArrayList<>()).add(variant.name());
-            }
+    public static List<String> of(Scenario scenario) {
+        Map<String, List<String>> idle = new LinkedHashMap<>();
+        scenario.variants().forEach(variant -> idle.put(variant.name(), in(variant.scenario())));
+        if (idle.isEmpty()) {
+            idle.put("", in(scenario));
         }
-        List<String> warnings = new ArrayList<>();
-        where.forEach((setting, names) ->
-                warnings.add(IdleFaults.WARNING + (names.size() == variants.size() ? "" : among(names)) + setting));
-        return warnings;
-    }
-
-    private static String among(List<String> variants) {
-        return "in " + (variants.size() > NAMES_MAX ? variants.size() + " variants" : String.join(", ", variants))
-                + ", ";
+        return Warnings.once(idle, "variants");
     }
 
     private static List<String> in(Scenario scenario) {

@@ -73,6 +73,11 @@ final class MeshModel implements ReplicationModel {
         return network;
     }
 
+    /** For a run without a duration, which no fault is to keep going. */
+    void endInSilence() {
+        faults.stopFlappingAlone();
+    }
+
     ReplicationModel workload() {
         return workload;
     }
@@ -88,6 +93,11 @@ final class MeshModel implements ReplicationModel {
     @Override
     public boolean finished() {
         return workload.finished();
+    }
+
+    @Override
+    public String undone() {
+        return workload.undone();
     }
 
     @Override

@@ -37,6 +37,9 @@ final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator> {
 
     @Override
     public void constructModel() {
+        if (model instanceof MeshModel mesh && scenario.durationNanos() == null) {
+            mesh.endInSilence();
+        }
         model.start();
     }
 
@@ -57,6 +60,11 @@ final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator> {
         } finally {
             simulator.cleanUp();
         }
+    }
+
+    /** What the model was to do and has not, once it has run; empty if nothing. */
+    String undone() {
+        return model.finished() ? "" : model.undone();
     }
 
     EventKernel kernel() {

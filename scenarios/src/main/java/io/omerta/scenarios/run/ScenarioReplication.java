@@ -86,6 +86,7 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
                 model.model().panels(),
                 model.model().checks(),
                 model.model().coverage(),
-                model.model().records());
+                model.model().records(),
+                model.undone());
     }
 }

@@ -159,6 +159,17 @@ public final class ScenarioRun {
         return precision.rule().wanted(values, part.confidence());
     }
 
+    private List<String> warnings() {
+        List<String> warnings = new ArrayList<>(IdleSettings.of(scenario));
+        EarlyEnds cut = new EarlyEnds();
+        for (Part part : parts) {
+            warnings.addAll(IdleFaults.of(part.variant(), part.scenario(), part.findings()));
+            cut.add(part.variant(), part.scenario(), part.findings());
+        }
+        warnings.addAll(cut.warnings());
+        return warnings;
+    }
+
     private RunOutcome outcome() {
         List<Verdict> verdicts = new ArrayList<>();
         List<Metric> metrics = new ArrayList<>();
@@ -206,8 +217,7 @@ public final class ScenarioRun {
         tables.addAll(CoverageTable.of(coverage));
         List<String> notes = new ArrayList<>(scenario.report().notes());
         notes.addAll(charts.notes());
-        notes.addAll(IdleSettings.of(scenario));
-        parts.forEach(part -> notes.addAll(IdleFaults.of(part.variant(), part.scenario(), part.findings())));
+        notes.addAll(warnings());
         return new RunOutcome(
                 new RunResult(
                         scenario.name(),

@@ -4,6 +4,7 @@ import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.AttackTrial;
 import io.omerta.scenarios.run.CoverageTable;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.scenarios.suite.SuiteReport.Member;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
@@ -74,7 +75,9 @@ public final class AttackSuite {
                 List.of(),
                 tables,
                 charts,
-                List.of(),
+                members.stream()
+                        .flatMap(member -> Warnings.named(member.result()).stream())
+                        .toList(),
                 new Highlights(answer(results), List.of("defences", TABLE), List.of()));
     }
 

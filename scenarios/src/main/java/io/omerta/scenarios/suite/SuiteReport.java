@@ -6,6 +6,7 @@ import io.omerta.scenarios.run.CoverageTable;
 import io.omerta.scenarios.run.FigureChecks;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.TraceHash;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
@@ -60,6 +61,7 @@ public final class SuiteReport {
                     .verdicts()
                     .forEach(verdict -> verdicts.add(named(member.result().scenario(), verdict)));
             notes.add(member.result().scenario() + ": full report in " + member.directory());
+            notes.addAll(Warnings.named(member.result()));
         }
         List<Table> tables = new ArrayList<>(List.of(scenarios(members)));
         List<List<String>> figures =

@@ -8,6 +8,7 @@ import io.omerta.scenarios.run.ReplicationBatch.Task;
 import io.omerta.scenarios.shard.ReplicationKey;
 import io.omerta.scenarios.shard.StudyPlan;
 import io.omerta.sim.kernel.Trace;
+import io.omerta.sim.study.Coverage;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.List;
 
@@ -42,7 +43,10 @@ public record DesignPlan(Scenario scenario, Sweep sweep) implements StudyPlan {
                         List.of(),
                         findings.checks().stream()
                                 .filter(check -> !check.held())
-                                .toList()),
+                                .toList(),
+                        Coverage.NONE,
+                        List.of(),
+                        findings.undone()),
                 List.of());
     }
 }

@@ -15,8 +15,10 @@ import java.util.Map;
  * @param trace its seed, number of events and hash; its index is that within the point
  * @param observations the metrics that are asked for, by name
  * @param violated checks that did not hold
+ * @param undone what was left to do when it ended; empty if nothing
  */
-record PointRun(int point, ReplicationTrace trace, Map<String, Observation> observations, List<Check> violated) {
+record PointRun(
+        int point, ReplicationTrace trace, Map<String, Observation> observations, List<Check> violated, String undone) {
     PointRun {
         violated = List.copyOf(violated);
     }
@@ -25,7 +27,11 @@ record PointRun(int point, ReplicationTrace trace, Map<String, Observation> obse
         Map<String, Observation> observations = new LinkedHashMap<>();
         found.findings().observations().forEach(observation -> observations.put(observation.name(), observation));
         return new PointRun(
-                point, found.findings().trace(), observations, found.findings().checks());
+                point,
+                found.findings().trace(),
+                observations,
+                found.findings().checks(),
+                found.findings().undone());
     }
 
     /** The value of a metric; NaN where it was not observed. */

@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sensitivity;
 import io.omerta.scenarios.model.Sensitivity.Factor;
 import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.run.EarlyEnds;
 import io.omerta.scenarios.run.IdleSettings;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Chart;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Says of every metric how much each factor matters for it, the most important first. */
 final class SensitivityReport {
@@ -61,11 +61,20 @@ final class SensitivityReport {
                 List.of(),
                 tables,
                 charts,
-                // Every point of a design sets every key.
-                Stream.concat(
-                                scenario.report().notes().stream(),
-                                IdleSettings.of(sweep.points().get(0).scenario()).stream())
-                        .toList());
+                notes());
+    }
+
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>(scenario.report().notes());
+        // Every point of a design sets every key.
+        notes.addAll(IdleSettings.of(sweep.points().get(0).scenario()));
+        runs.stream()
+                .filter(run -> !run.undone().isEmpty())
+                .findFirst()
+                .ifPresent(first -> notes.addAll(EarlyEnds.warnings(
+                        sweep.points().get(first.point()).scenario(),
+                        runs.stream().map(PointRun::undone).toList())));
+        return notes;
     }
 
     /** A check that failed anywhere, with the first place where it did. */

@@ -6,7 +6,7 @@ import io.omerta.scenarios.data.RunData;
 import io.omerta.scenarios.data.SettingColumns;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
-import io.omerta.scenarios.run.IdleSettings;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.RunResult;
@@ -59,7 +59,7 @@ public final class SweepReport {
                         ? new SweepCharts(sweep, points)
                                 .of(report.known(metrics).values())
                         : List.of(),
-                Stream.concat(scenario.report().notes().stream(), IdleSettings.of(sweep.points()).stream())
+                Stream.concat(scenario.report().notes().stream(), report.warnings().stream())
                         .toList(),
                 new Highlights(scenario.report().lead(), List.of()));
     }
@@ -81,6 +81,14 @@ public final class SweepReport {
                             .toList()));
         }
         return new RunData(groups);
+    }
+
+    private List<String> warnings() {
+        Map<String, RunResult> byName = new LinkedHashMap<>();
+        for (int i = 0; i < points.size(); i++) {
+            byName.put(sweep.points().get(i).name(), points.get(i));
+        }
+        return Warnings.ofPoints(byName);
     }
 
     /** The metrics shown: those asked for, or all of the first point. */

@@ -146,8 +146,16 @@ class ScenarioErrorsTest {
                         Examples.MINIMAL.replace("gossip", "ping"),
                         "test.yaml:6:3: error: this workload never ends by itself, and the scenario has no duration"),
                 Arguments.of(
-                        Examples.MINIMAL
-                                + "faults: [{type: partition, at: 0 s, groups: [{count: 9}, others], flap_period: 1 s}]\n",
+                        "schema_version: 1\nname: a\neconomy: {type: society, script: baseline, accusations: {verification_rate: 1}}\n",
+                        "test.yaml:3:57: error: economy.accusations: rates of verification are probabilities, the largest not"),
+                Arguments.of(
+                        Examples.MINIMAL.replace("gossip", "payments\n  attack: {drawn: many}"),
+                        "test.yaml:7:19: error: workload.attack.drawn must be"),
+                Arguments.of(
+                        Examples.MINIMAL.replace("gossip", "payments\n  stamp: 1001 cr"),
+                        "test.yaml:7:10: error: workload.stamp must be"),
+                Arguments.of(
+                        Examples.MINIMAL + ENDLESS_CHURN,
                         "test.yaml:7:9: error: faults[0] goes on for ever, and this workload ends only when"),
                 Arguments.of(
                         Examples.MINIMAL.replace("gossip", "block-propagation") + ENDLESS_CHURN,

@@ -9,7 +9,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.record.RunResult;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,9 +31,7 @@ class IdleSettingsTest {
     }
 
     private static List<String> warnings(RunResult result) {
-        return result.notes().stream()
-                .filter(note -> note.startsWith(IdleFaults.WARNING))
-                .toList();
+        return Warnings.in(result);
     }
 
     private static String trace(RunResult result) {
@@ -154,11 +152,14 @@ class IdleSettingsTest {
                 "workload.metered.dealt=1 cr");
         String warning = "workload.metered.dealt has no effect: only version 2 of the protocol (\"version: 2\") has it";
         assertEquals(List.of("Warning: in old, " + warning), IdleSettings.of(compared));
+    }
 
-        Scenario swept =
-                Runs.scenario(SESSIONS + "sweep: {axes: [{key: workload.metered.dealt, values: [1 cr, 2 cr]}]}\n");
-        assertEquals(
-                List.of("Warning: " + warning),
-                IdleSettings.of(Objects.requireNonNull(swept.sweep()).points()));
+    @Test
+    void aSweepSaysOnceWhatItsPointsWarnOf() {
+        RunResult idle = run(1, "workload.metered.dealt=1 cr");
+        String warning = "workload.metered.dealt has no effect: only version 2 of the protocol (\"version: 2\") has it";
+        assertEquals(List.of("Warning: " + warning), Warnings.ofPoints(Map.of("a", idle, "b", idle)));
+        assertEquals(List.of("Warning: in a, " + warning), Warnings.ofPoints(Map.of("a", idle, "b", run(1))));
+        assertEquals(List.of("Warning: idle: " + warning), Warnings.named(idle));
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
  * @param checks properties that were checked in it
  * @param coverage what happened in it of all that can
  * @param records tables for programs
+ * @param undone what was left to do when it ended; empty if nothing
  */
 public record ReplicationFindings(
         ReplicationTrace trace,
@@ -24,13 +25,26 @@ public record ReplicationFindings(
         List<Panel> panels,
         List<Check> checks,
         Coverage coverage,
-        List<Records> records)
+        List<Records> records,
+        String undone)
         implements Serializable {
     public ReplicationFindings {
         observations = List.copyOf(observations);
         panels = List.copyOf(panels);
         checks = List.copyOf(checks);
         records = List.copyOf(records);
+    }
+
+    /** Of a model that had all the time it needed. */
+    public ReplicationFindings(
+            ReplicationTrace trace,
+            Trace.Marks marks,
+            List<Observation> observations,
+            List<Panel> panels,
+            List<Check> checks,
+            Coverage coverage,
+            List<Records> records) {
+        this(trace, marks, observations, panels, checks, coverage, records, "");
     }
 
     /** Of a model that says nothing of its coverage. */

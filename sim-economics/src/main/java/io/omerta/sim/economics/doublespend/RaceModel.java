@@ -9,6 +9,7 @@ import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.CurvePanel;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.ReplicationModel;
+import io.omerta.sim.study.Undone;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -209,6 +210,11 @@ final class RaceModel implements ReplicationModel {
     @Override
     public boolean finished() {
         return trial == study.trials();
+    }
+
+    @Override
+    public String undone() {
+        return Undone.of(trial, study.trials(), "races");
     }
 
     @Override

@@ -55,6 +55,11 @@ final class SocietyModel implements ReplicationModel {
     }
 
     @Override
+    public String undone() {
+        return days.undone();
+    }
+
+    @Override
     public List<Observation> observations() {
         List<Observation> seen = new ArrayList<>(SocietyObservations.of(run));
         if (control != null) {

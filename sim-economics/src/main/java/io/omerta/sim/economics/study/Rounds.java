@@ -48,6 +48,11 @@ public final class Rounds implements ReplicationModel {
     }
 
     @Override
+    public String undone() {
+        return loop.undone();
+    }
+
+    @Override
     public List<Observation> observations() {
         return work.observations();
     }

@@ -2,6 +2,7 @@ package io.omerta.sim.economics.study;
 
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.study.Undone;
 
 /**
  * Runs a model in equal steps on the kernel: step s begins at s times the length of one. What a step says about its outcome
@@ -9,6 +10,7 @@ import io.omerta.sim.kernel.VirtualTime;
  */
 public final class StepLoop {
     private final EventKernel kernel;
+    private final String name;
     private final long stepNanos;
     private final int steps;
     private final Step step;
@@ -39,6 +41,7 @@ public final class StepLoop {
                     + EventKernel.MAX_TIME_NANOS + " ns");
         }
         this.kernel = kernel;
+        this.name = name;
         this.stepNanos = stepNanos;
         this.steps = steps;
         this.step = step;
@@ -66,6 +69,11 @@ public final class StepLoop {
 
     public boolean finished() {
         return finished;
+    }
+
+    /** The steps that are not over, as a model tells them. */
+    public String undone() {
+        return Undone.of(completed, steps, name + "s");
     }
 
     private void schedule(int index, long digest) {

@@ -24,7 +24,7 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
     /** The nodes it touches; for a partition every node, which its groups then divide. */
     NodeSelector nodes();
 
-    /** Whether it has something to do again and again, without an end. */
+    /** Whether it gives nodes something to do again and again, without an end. */
     default boolean neverRests() {
         return false;
     }
@@ -77,11 +77,6 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
         @Override
         public NodeSelector nodes() {
             return new NodeSelector.All();
-        }
-
-        @Override
-        public boolean neverRests() {
-            return flapPeriod > 0 && duration == FOREVER;
         }
     }
 

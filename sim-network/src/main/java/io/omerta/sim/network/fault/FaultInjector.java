@@ -23,6 +23,11 @@ public final class FaultInjector {
     /** How often faults have begun, by kind. */
     private final Map<String, Long> begun = new TreeMap<>();
 
+    /** Closings and openings that are scheduled for partitions which flap for ever. */
+    private int endlessFlaps;
+
+    private boolean flapsAlone = true;
+
     public FaultInjector(
             EventKernel kernel,
             Conditions conditions,
@@ -42,6 +47,11 @@ public final class FaultInjector {
     /** How often faults of each kind have begun to touch any node, by name of the kind; 0 for those that never did. */
     public Map<String, Long> begun() {
         return Collections.unmodifiableMap(begun);
+    }
+
+    /** Lets a partition that flaps for ever stop once nothing else is left to happen, so that a run can end by itself. */
+    public void stopFlappingAlone() {
+        flapsAlone = false;
     }
 
     /**
@@ -95,14 +105,24 @@ public final class FaultInjector {
     private void close(Fault.Partition partition, ActivePartition active, long at) {
         long period = partition.flapPeriod();
         long end = endOf(partition);
+        int endless = period > 0 && end == Fault.FOREVER ? 1 : 0;
+        endlessFlaps += endless;
         kernel.scheduleControl(at, "Partition closes", () -> {
+            endlessFlaps -= endless;
+            if (endless > 0 && !flapsAlone && kernel.pending() == endlessFlaps) {
+                return;
+            }
             begun.merge(partition.getClass().getSimpleName(), 1L, Long::sum);
             conditions.begin(active);
             if (partition.inFlight() == InFlight.DROP) {
                 control.dropCutInFlight(active::blocks);
             }
             long opens = period == 0 || period / 2 > end - at ? end : at + period / 2;
-            scheduleUnlessNever(opens, "Partition opens", () -> conditions.end(active));
+            endlessFlaps += endless;
+            scheduleUnlessNever(opens, "Partition opens", () -> {
+                endlessFlaps -= endless;
+                conditions.end(active);
+            });
             if (period > 0 && period < Math.min(end, EventKernel.MAX_TIME_NANOS) - at) {
                 close(partition, active, at + period);
             }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What providers were paid in the books of everybody else, and whether those contradict each other. */
@@ -35,6 +36,7 @@ final class PaymentFindings {
     private int disagreements;
     private long worstLoss;
     private long taken;
+    private boolean audited;
 
     PaymentFindings(PaymentsSpec spec, Society society, Names names) {
         this.spec = spec;
@@ -89,6 +91,7 @@ final class PaymentFindings {
             worstLoss = Math.max(worstLoss, lost[sale.seller().number()]);
         }
         compare(seconds);
+        audited = true;
     }
 
     /** Looks for two honest peers who vouch for what cannot both be. */
@@ -143,19 +146,25 @@ final class PaymentFindings {
                 "locks that were shown to anybody",
                 "",
                 society.locks().size()));
-        seen.add(new Observation("payments.counting", "of them, that count with some honest peer", "", countingLocks));
-        seen.add(new Observation("payments.sold", "locks that were served", "", sold));
-        seen.add(new Observation("payments.refused", "locks of honest consumers that were not served", "", refused));
-        seen.add(new Observation("payments.served", "machine time served, at its price", "cr", served / MICROS));
         seen.add(new Observation(
-                "payments.unpaid", "of that, what some honest peer does not count as paid", "cr", unpaid / MICROS));
+                "payments.counting", "of them, that count with some honest peer", "", ifAudited(countingLocks)));
+        seen.add(new Observation("payments.sold", "locks that were served", "", ifAudited(sold)));
+        seen.add(new Observation(
+                "payments.refused", "locks of honest consumers that were not served", "", ifAudited(refused)));
+        seen.add(new Observation(
+                "payments.served", "machine time served, at its price", "cr", ifAudited(served / MICROS)));
+        seen.add(new Observation(
+                "payments.unpaid",
+                "of that, what some honest peer does not count as paid",
+                "cr",
+                ifAudited(unpaid / MICROS)));
         seen.add(new Observation(
                 "payments.overspent",
                 "machine time that the attacker got beyond its money",
                 "cr",
-                overspent() / MICROS));
+                ifAudited(overspent() / MICROS)));
         seen.add(new Observation(
-                "payments.worst_loss", "the most that one provider was not paid", "cr", worstLoss / MICROS));
+                "payments.worst_loss", "the most that one provider was not paid", "cr", ifAudited(worstLoss / MICROS)));
         seen.add(new Observation("payments.taken", "paid ahead to strangers who served nothing", "cr", taken / MICROS));
         seen.add(new Observation(
                 "payments.accepted",
@@ -175,17 +184,24 @@ final class PaymentFindings {
         return seen;
     }
 
+    /** What only {@link #end} counts is not observed in a run that ends before. */
+    private double ifAudited(double value) {
+        return audited ? value : Double.NaN;
+    }
+
     List<Check> checks() {
-        return List.of(
-                new Check(
-                        "one-word",
-                        "no two honest peers vouch for two things that contradict each other",
-                        contradictions == 0,
-                        contradictions + " locks of which they do"),
-                new Check(
-                        "relied-is-paid",
-                        "what a provider could rely on is paid to it in the books of everybody",
-                        reliedUnpaid == 0,
-                        reliedUnpaid / MICROS + " cr unpaid"));
+        return Stream.of(
+                        new Check(
+                                "one-word",
+                                "no two honest peers vouch for two things that contradict each other",
+                                contradictions == 0,
+                                contradictions + " locks of which they do"),
+                        new Check(
+                                "relied-is-paid",
+                                "what a provider could rely on is paid to it in the books of everybody",
+                                reliedUnpaid == 0,
+                                reliedUnpaid / MICROS + " cr unpaid"))
+                .map(check -> audited ? check : check.idle("the run ended before the books were audited"))
+                .toList();
     }
 }

@@ -367,6 +367,11 @@ public final class PaymentsWorkload implements ReplicationModel {
     }
 
     @Override
+    public String undone() {
+        return finished ? "" : "the audit of the books after " + endSeconds / DAY + " d";
+    }
+
+    @Override
     public List<Observation> observations() {
         return findings.observations();
     }

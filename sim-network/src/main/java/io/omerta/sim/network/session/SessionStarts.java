@@ -8,6 +8,7 @@ import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.study.Undone;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ final class SessionStarts {
     private final int lock;
     private final RandomStream arrivals;
     private final RandomStream recoveries;
-    private int left;
+    private int arrived;
     private long unaffordable;
 
     /**
@@ -83,7 +84,7 @@ final class SessionStarts {
             return;
         }
         if (spec.arrivals().sessions() > 0) {
-            scheduleArrival(spec.arrivals().sessions());
+            scheduleArrival();
         }
         if (recovery != null) {
             for (int i = 0; i < recovery.sessions(); i++) {
@@ -93,8 +94,7 @@ final class SessionStarts {
         }
     }
 
-    private void scheduleArrival(int sessionsLeft) {
-        left = sessionsLeft;
+    private void scheduleArrival() {
         SessionsSpec.Arrivals law = spec.arrivals();
         long gapNanos = law.law() == WorkloadSpec.Arrivals.POISSON
                 ? (long) (arrivals.nextExponential() * law.intervalNanos())
@@ -104,8 +104,8 @@ final class SessionStarts {
 
     private void arrive() {
         beginAny(arrivals);
-        if (left > 1) {
-            scheduleArrival(left - 1);
+        if (++arrived < spec.arrivals().sessions()) {
+            scheduleArrival();
         }
     }
 
@@ -131,6 +131,11 @@ final class SessionStarts {
             unaffordable++;
         }
         return affordable;
+    }
+
+    /** The sessions whose time has not come. */
+    String undone() {
+        return consumers.length == 0 ? "" : Undone.of(arrived, spec.arrivals().sessions(), "sessions");
     }
 
     /** Sessions that did not begin, because their consumer lacked the funds or a provider. */

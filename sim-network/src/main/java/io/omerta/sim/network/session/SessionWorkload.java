@@ -312,6 +312,11 @@ public final class SessionWorkload implements Workload {
     }
 
     @Override
+    public String undone() {
+        return starts.undone();
+    }
+
+    @Override
     public List<Observation> observations() {
         end();
         List<Observation> observations = new ArrayList<>(marks.observations());

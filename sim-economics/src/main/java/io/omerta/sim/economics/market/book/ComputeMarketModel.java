@@ -48,6 +48,11 @@ final class ComputeMarketModel implements ReplicationModel {
     }
 
     @Override
+    public String undone() {
+        return hours.undone();
+    }
+
+    @Override
     public List<Observation> observations() {
         ClassMarket.Volume volume = market.volume();
         double useful = market.sum(ClassMarket::usefulHours);

@@ -37,6 +37,11 @@ final class CloudImpactModel implements ReplicationModel {
     }
 
     @Override
+    public String undone() {
+        return hours.undone();
+    }
+
+    @Override
     public List<Observation> observations() {
         List<Observation> seen = new ArrayList<>();
         Outcome.MAIN.forEach(outcome -> compare(seen, outcome));

@@ -61,6 +61,11 @@ final class CloudSweepModel implements ReplicationModel {
         return hours.finished();
     }
 
+    @Override
+    public String undone() {
+        return hours.undone();
+    }
+
     private int count(Outcome outcome, DoublePredicate condition) {
         return (int) Arrays.stream(markets)
                 .flatMap(Arrays::stream)

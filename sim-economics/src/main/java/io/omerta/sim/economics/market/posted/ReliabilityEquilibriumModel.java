@@ -137,6 +137,11 @@ final class ReliabilityEquilibriumModel implements ReplicationModel {
     }
 
     @Override
+    public String undone() {
+        return hours.undone();
+    }
+
+    @Override
     public List<Observation> observations() {
         double[] last = thresholds();
         int dear = (GROUPS - 1) * OF_A_GROUP;

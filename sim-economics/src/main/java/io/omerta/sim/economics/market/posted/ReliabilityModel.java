@@ -58,6 +58,11 @@ final class ReliabilityModel implements ReplicationModel {
     }
 
     @Override
+    public String undone() {
+        return hours.undone();
+    }
+
+    @Override
     public List<Observation> observations() {
         List<Observation> seen = new ArrayList<>();
         double consumers = ReliabilityStudy.CONSUMERS_PER_TIER * (double) study.rounds();

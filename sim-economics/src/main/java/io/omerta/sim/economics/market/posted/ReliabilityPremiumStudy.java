@@ -89,6 +89,11 @@ public record ReliabilityPremiumStudy(int rounds) implements EconomicStudy {
         }
 
         @Override
+        public String undone() {
+            return hours.undone();
+        }
+
+        @Override
         public List<Observation> observations() {
             List<Observation> seen = new ArrayList<>();
             for (int kind = 0; kind < PROVIDERS.size(); kind++) {
