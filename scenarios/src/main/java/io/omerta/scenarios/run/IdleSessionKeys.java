@@ -1,6 +1,9 @@
 package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.sim.network.fault.Churn;
+import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.network.fault.RecordedChurn;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
@@ -39,6 +42,7 @@ final class IdleSessionKeys {
                     "workload.faulty[" + i + "]", spec.faulty().get(i).nodes(), scenario, idle);
         }
         addKnowledge(spec, idle);
+        addLostDisks(scenario.mesh().faults(), idle);
         Long duration = scenario.durationNanos();
         for (int i = 0; i < spec.locks().size(); i++) {
             if (duration != null && spec.locks().get(i).atNanos() > duration) {
@@ -91,6 +95,19 @@ final class IdleSessionKeys {
         }
         if (spec.eclipse() != null && !spec.isMetered() && spec.knowledge() != Knowledge.GOSSIP) {
             idle.add(sentence("eclipse", "nodes have neighbours only with \"knowledge: gossip\""));
+        }
+    }
+
+    private static void addLostDisks(List<Fault> faults, List<String> idle) {
+        for (int i = 0; i < faults.size(); i++) {
+            Fault fault = faults.get(i);
+            if (fault instanceof Fault.Crash crash && crash.loseDurableState()
+                    || fault instanceof Churn churn && churn.loseDurableState()
+                    || fault instanceof RecordedChurn recorded && recorded.loseDurableState()) {
+                idle.add("no property is checked for the nodes of faults[" + i
+                        + "] once they have lost their disks: such a node may"
+                        + " sign against what it has forgotten, and is no honest peer");
+            }
         }
     }
 

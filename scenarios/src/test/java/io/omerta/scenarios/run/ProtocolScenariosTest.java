@@ -116,6 +116,23 @@ class ProtocolScenariosTest {
     }
 
     @Test
+    void whatComesOfTheSessionsOfSuchNodesIsCountedAndTheRunSaysWhatIsNotChecked() {
+        RunOutcome outcome = Runs.run(
+                Runs.scenario(
+                        """
+                schema_version: 1
+                name: disks
+                replications: 1
+                network: {preset: omerta, nodes: 14, loss: off}
+                workload: {type: sessions, sessions: 3, interval: 1 h, arrivals: periodic, session_duration: 1 min, amount: 1 cr}
+                faults: [{type: crash, at: 30 min, duration: 1 s, nodes: all, lose_durable_state: true}]
+                """));
+        assertEquals(3, Runs.metrics(outcome).get("sessions.paid"));
+        assertEquals(1, Runs.metrics(outcome).get("locks.made"));
+        assertTrue(Warnings.in(outcome.result()).get(0).contains("no property is checked for the nodes of faults[0]"));
+    }
+
+    @Test
     void realSignaturesLeadToTheSameResults() {
         RunOutcome simulated = run("balance-propagation", "replications=1");
         RunOutcome real = run("balance-propagation", "replications=1", "workload.signer=ed25519");

@@ -30,12 +30,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sees every step of every session, and passes it on: to the checks if the node is honest, to the owners of the nodes in any
- * case. A node that loses its disk signs its chain's blocks anew; it does not count as honest from then on.
+ * case. A node that loses its disk signs its chain's blocks anew; it does not count as honest from then on, but what comes of its
+ * sessions is still counted.
  */
 final class SessionWatch implements NodeLifecycle {
     private final SessionPopulation population;
     private final SessionBook book;
+
+    /** The machines of nodes that have lost their disks, which no check sees. */
+    private final SessionBook unchecked = new SessionBook(0);
+
     private final SessionCheck[] checks;
+    private final List<StepWatcher> counters;
     private final List<StepWatcher> watchers;
     private final boolean showsAll;
     private final List<WatchedRole> roles = new ArrayList<>();
@@ -72,6 +78,7 @@ final class SessionWatch implements NodeLifecycle {
         this.book = new SessionBook(population.nodes());
         this.checks = properties.all().toArray(SessionCheck[]::new);
         this.watchers = new ArrayList<>(List.of(marks, locks, proofs, times, underWay));
+        this.counters = List.of(marks, locks, times, underWay);
         this.watchers.addAll(properties.all());
         this.showsAll = properties.showsAll();
         this.marks = marks;
@@ -187,6 +194,7 @@ final class SessionWatch implements NodeLifecycle {
     private final class WatchedRole {
         private final ActorModel actor;
         private final StepAudience audience;
+        private final StepAudience uncheckedAudience;
         private final TransitionCounts.Counter counter;
 
         /** By state. */
@@ -195,6 +203,7 @@ final class SessionWatch implements NodeLifecycle {
         WatchedRole(String transaction, ActorModel actor) {
             this.actor = actor;
             this.audience = new StepAudience(watchers, transaction, actor, showsAll);
+            this.uncheckedAudience = new StepAudience(counters, transaction, actor, showsAll);
             this.counter = transitions.of(actor);
             this.isAnswered = new boolean[actor.states().size()];
             for (int state = 0; state < isAnswered.length; state++) {
@@ -224,7 +233,7 @@ final class SessionWatch implements NodeLifecycle {
         WatchedMachine(int node, SessionKey key) {
             this.node = node;
             this.key = key;
-            this.entry = book.entry(node, population.peer(node), key);
+            this.entry = (honest[node] ? book : unchecked).entry(node, population.peer(node), key);
         }
 
         @Override
@@ -240,11 +249,9 @@ final class SessionWatch implements NodeLifecycle {
             }
             long now = nowNanos.getAsLong();
             role.counter.count(step.effects());
-            if (!honest[node]) {
-                if (population.conduct(node) != null) {
-                    faulty.count(step.outcome());
-                }
-            } else if (entry.file(now, step, role.audience)) {
+            if (!honest[node] && population.conduct(node) != null) {
+                faulty.count(step.outcome());
+            } else if (entry.file(now, step, honest[node] ? role.audience : role.uncheckedAudience)) {
                 marks.took(step.input());
             }
             if (hasArrived && role.isAnswered[state]) {
@@ -300,6 +307,7 @@ final class SessionWatch implements NodeLifecycle {
         if (durableStateLost) {
             honest[node] = false;
             book.forget(node);
+            unchecked.forget(node);
         }
     }
 
