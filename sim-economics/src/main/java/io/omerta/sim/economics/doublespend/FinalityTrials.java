@@ -24,6 +24,8 @@ final class FinalityTrials implements Rounds.Work {
     /** {@code seconds[connectivity][threshold][trial]}; +infinity for a payment that never became final. */
     private final double[][][] seconds;
 
+    private int trials;
+
     FinalityTrials(FinalityStudy study, RandomStreams streams) {
         this.study = study;
         this.streams = streams;
@@ -32,6 +34,7 @@ final class FinalityTrials implements Rounds.Work {
 
     @Override
     public long round(int trial) {
+        trials++;
         double sum = 0;
         for (int c = 0; c < seconds.length; c++) {
             PeerGraph graph = study.topology()
@@ -48,7 +51,7 @@ final class FinalityTrials implements Rounds.Work {
             double[] confirmed =
                     confirmations(graph, receiver, arrivals, streams.stream("doublespend.finality.word", trial));
             for (int t = 0; t < study.thresholds().size(); t++) {
-                int needed = Math.max(1, (int) (study.thresholds().get(t) * confirmed.length));
+                int needed = Math.max(1, Settings.partDown(study.thresholds().get(t), confirmed.length));
                 double at = confirmed.length < needed ? Double.POSITIVE_INFINITY : confirmed[needed - 1];
                 seconds[c][t][trial] = at > study.windowSeconds() ? Double.POSITIVE_INFINITY : at;
                 sum += Double.isInfinite(at) ? 0 : at;
@@ -66,7 +69,7 @@ final class FinalityTrials implements Rounds.Work {
     }
 
     private double[] finished(int connectivity, int threshold) {
-        return Arrays.stream(seconds[connectivity][threshold])
+        return Arrays.stream(seconds[connectivity][threshold], 0, trials)
                 .filter(Double::isFinite)
                 .sorted()
                 .toArray();
@@ -95,7 +98,7 @@ final class FinalityTrials implements Rounds.Work {
                         "finality.reached." + name,
                         "payments that become final, " + label,
                         "%",
-                        100.0 * finished(c, t).length / study.trials()));
+                        100.0 * finished(c, t).length / trials));
             }
         }
         return seen;

@@ -3,6 +3,7 @@ package io.omerta.sim.economics.doublespend;
 import static io.omerta.sim.economics.doublespend.DetectionSchema.NODES;
 
 import io.omerta.sim.economics.study.EconomicStudy;
+import io.omerta.sim.economics.study.Settings;
 import io.omerta.sim.economics.study.StudyKinds;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.IntegerSchema;
@@ -44,7 +45,7 @@ public final class PartitionSchema implements StudyKinds {
                     .checking(fields -> {
                         Long nodes = fields.find(NODES);
                         Double part = fields.find(FIRST_PART);
-                        if (nodes != null && part != null && !bothHaveTwo(nodes, part)) {
+                        if (nodes != null && part != null && !bothHaveTwo(nodes.intValue(), part)) {
                             fields.problem(
                                     FIRST_PART,
                                     "a part of " + part + " of " + nodes + " nodes leaves one side fewer than 2",
@@ -57,8 +58,8 @@ public final class PartitionSchema implements StudyKinds {
         return List.of(KIND);
     }
 
-    private static boolean bothHaveTwo(long nodes, double part) {
-        long first = (long) (part * nodes);
+    private static boolean bothHaveTwo(int nodes, double part) {
+        int first = Settings.partDown(part, nodes);
         return first >= 2 && nodes - first >= 2;
     }
 }

@@ -2,6 +2,7 @@ package io.omerta.sim.economics.doublespend;
 
 import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.economics.study.Rounds;
+import io.omerta.sim.economics.study.Settings;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.ReplicationModel;
@@ -30,7 +31,7 @@ public record PartitionStudy(int nodes, double connectivity, double firstPart, i
      * @throws IllegalArgumentException if a part would have fewer than two nodes
      */
     public PartitionStudy {
-        int first = (int) (firstPart * nodes);
+        int first = Settings.partDown(firstPart, nodes);
         if (first < 2 || nodes - first < 2) {
             throw new IllegalArgumentException("both parts need at least 2 nodes, not " + first + " and "
                     + (nodes - first) + "; choose a first_part nearer to 0.5");

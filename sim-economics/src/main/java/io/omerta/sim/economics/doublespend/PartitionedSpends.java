@@ -1,6 +1,7 @@
 package io.omerta.sim.economics.doublespend;
 
 import io.omerta.sim.economics.study.Rounds;
+import io.omerta.sim.economics.study.Settings;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Chart;
@@ -20,6 +21,7 @@ final class PartitionedSpends implements Rounds.Work {
     private final RandomStreams streams;
     private final PeerGraph graph;
     private final int split;
+    private int spends;
     private int accepted;
     private int noticed;
 
@@ -28,7 +30,7 @@ final class PartitionedSpends implements Rounds.Work {
         this.streams = streams;
         graph = PeerGraph.erdosRenyi(
                 study.nodes(), study.connectivity(), streams.stream("doublespend.partition.graph"));
-        split = (int) (study.firstPart() * study.nodes());
+        split = Settings.partDown(study.firstPart(), study.nodes());
     }
 
     @Override
@@ -39,6 +41,7 @@ final class PartitionedSpends implements Rounds.Work {
         int others = study.nodes() - split;
         boolean[] second = held(split + choices.nextInt(others));
         boolean secondVictim = second[split + choices.nextInt(others)];
+        spends++;
         accepted += firstVictim && secondVictim ? 1 : 0;
         noticed += meetAfterHealing(first, second) ? 1 : 0;
         return accepted;
@@ -96,12 +99,9 @@ final class PartitionedSpends implements Rounds.Work {
                         "spends.accepted.part",
                         "part of double spends that both victims accept",
                         "%",
-                        100.0 * accepted / study.attackers()),
+                        100.0 * accepted / spends),
                 new Observation(
-                        "spends.noticed",
-                        "double spends noticed after healing",
-                        "%",
-                        100.0 * noticed / study.attackers()));
+                        "spends.noticed", "double spends noticed after healing", "%", 100.0 * noticed / spends));
     }
 
     @Override

@@ -67,7 +67,7 @@ final class PenaltyEconomy implements Rounds.Work {
 
     PenaltyEconomy(PenaltyStudy study, RandomStreams streams) {
         this.study = study;
-        int attackers = (int) (study.attackerShare() * study.people());
+        int attackers = Settings.partDown(study.attackerShare(), study.people());
         luck = streams.streams("doublespend.attacker", attackers);
         economies = new Economy[study.detections().size()][study.multipliers().size()];
         for (int d = 0; d < economies.length; d++) {
@@ -100,8 +100,9 @@ final class PenaltyEconomy implements Rounds.Work {
         return economy.created / (COINS_EACH * study.people());
     }
 
+    /** Little inflation, and nobody who gains by attacking. */
     private boolean stable(Economy economy) {
-        return inflation(economy) < STABLE_INFLATION && economy.profit() < 0;
+        return inflation(economy) < STABLE_INFLATION && (luck.length == 0 || economy.profit() < 0);
     }
 
     @Override

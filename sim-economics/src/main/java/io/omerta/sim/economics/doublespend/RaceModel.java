@@ -204,7 +204,7 @@ final class RaceModel implements ReplicationModel {
     private boolean confirmed(int victim, int wait) {
         return objecting[victim][wait] == 0
                 && confirming[victim][wait] > 0 // a victim without peers has nobody to rely on
-                && confirming[victim][wait] >= study.confirmations() * graph.degree(victims[victim]);
+                && confirming[victim][wait] >= Settings.partUp(study.confirmations(), graph.degree(victims[victim]));
     }
 
     @Override

@@ -24,6 +24,9 @@ public record WeightStudy(double connectivity, double detection, double threshol
     private static final double SLOW_SECONDS = 10;
     private static final double[] CLASSES = {0.2, 0.4, 0.6, 0.8};
 
+    /** A weight that is at the limit of a class on paper may be so much below it in doubles. */
+    private static final double ROUNDING = 1e-12;
+
     /** Size of the community whose detection and latency are simulated, and trials for each. */
     private static final int NODES = 50;
 
@@ -55,7 +58,7 @@ public record WeightStudy(double connectivity, double detection, double threshol
     static int weightClass(double weight) {
         int number = 1;
         for (double limit : CLASSES) {
-            number += weight < limit ? 0 : 1;
+            number += weight < limit - ROUNDING ? 0 : 1;
         }
         return number;
     }
@@ -98,7 +101,9 @@ public record WeightStudy(double connectivity, double detection, double threshol
             boolean given = study.inputs == Inputs.GIVEN;
             double detection = given ? study.detection : noticing.probability(0);
             double latency = given ? study.latencySeconds : finality.median(0, 0);
-            double weight = weight(study.connectivity, detection, study.threshold, latency);
+            // Where no payment becomes final there is no latency, and the index is that of the slowest.
+            double weight = weight(
+                    study.connectivity, detection, study.threshold, Double.isNaN(latency) ? SLOW_SECONDS : latency);
             return List.of(
                     new Observation("currency.weight", "weight of the currency", "", weight),
                     new Observation("currency.class", "class, 1 village to 5 blockchain", "", weightClass(weight)),

@@ -48,7 +48,7 @@ final class PanelSessions implements Rounds.Work {
             agreed = new int[colludes.length];
         }
 
-        /** Part of its votes in which a verifier was with the majority; one half for a beginner. */
+        /** Part of its votes in which a verifier was with the majority, of which a tie has none; one half for a beginner. */
         double accuracy(int verifier) {
             return votes[verifier] == 0 ? 0.5 : (double) agreed[verifier] / votes[verifier];
         }
@@ -144,7 +144,7 @@ final class PanelSessions implements Rounds.Work {
         }
         for (int seat = 0; seat < panel.length; seat++) {
             bench.votes[panel[seat]]++;
-            bench.agreed[panel[seat]] += pass[seat] == passes > fails ? 1 : 0;
+            bench.agreed[panel[seat]] += passes != fails && pass[seat] == passes > fails ? 1 : 0;
         }
         return passes;
     }
@@ -156,10 +156,10 @@ final class PanelSessions implements Rounds.Work {
             Bench bench = benches.get(i);
             String part = Settings.text(study.colluding().get(i));
             String label = ", colluding part " + part;
+            String wrong = study.panel() % 2 == 0 ? "panels that are wrong or tied" : "panels that are wrong";
             seen.add(new Observation(
                     "panel.captured." + part, "panels captured" + label, "%", 100.0 * bench.captured / sessions));
-            seen.add(new Observation(
-                    "panel.wrong." + part, "panels that are wrong" + label, "%", 100.0 * bench.wrong / sessions));
+            seen.add(new Observation("panel.wrong." + part, wrong + label, "%", 100.0 * bench.wrong / sessions));
             seen.add(new Observation(
                     "verifiers.used." + part,
                     "verifiers ever chosen" + label,

@@ -123,4 +123,14 @@ class PanelStudyTest {
                 () -> new PanelStudy(
                         3, 5, Selection.UNIFORM_RANDOM, PanelStudy.Collusion.RANDOM, List.of(0.0), 0.1, 0, 1));
     }
+
+    @Test
+    void nobodyIsWithTheMajorityOfATie() {
+        // After the first tie both have an accuracy of 0, and the panel the least weight: .1 * .5 * .01 for each
+        // session.
+        Replicated tied = new Replicated(
+                new PanelStudy(2, 2, Selection.UNIFORM_RANDOM, PanelStudy.Collusion.RANDOM, List.of(0.5), 0, 0, 500),
+                1);
+        assertEquals(200 * 0.1 * 0.5 * 0.01, tied.mean("trust.cheat.0.5"), 1e-9);
+    }
 }
