@@ -32,6 +32,18 @@ public final class Replicated {
         }
     }
 
+    /** A replication that a duration ends before it is done. */
+    public static ReplicationModel cut(EconomicStudy study, long nanos) {
+        EventKernel kernel = new PrimitiveKernel(QueueKind.HEAP);
+        ReplicationModel model = study.model(kernel, new RandomStreams(RandomStreams.replicationSeed(SEED, 0)));
+        model.start();
+        kernel.runPending(nanos);
+        if (model.finished()) {
+            throw new AssertionError(study + " finished");
+        }
+        return model;
+    }
+
     public double[] values(String metric) {
         List<Double> seen = values.get(metric);
         if (seen == null) {

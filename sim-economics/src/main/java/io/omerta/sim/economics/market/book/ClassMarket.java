@@ -7,6 +7,7 @@ import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The market for one class of machine, with an order book for everything. Every hour all offer what they have; consumers come in
@@ -86,7 +87,7 @@ final class ClassMarket {
         terms = study.reserved();
         Hosts hosts = study.hosts();
         String prefix = "market." + type.key() + ".";
-        int consumers = share(study.consumers(), type.demandShare());
+        int consumers = share(study.consumers(), study.machines(), type, MachineClass::demandShare);
         demand = new Demand(
                 scaled(study.tasks().humanMicros(), value),
                 scaled(study.tasks().machineMicros(), value),
@@ -94,7 +95,10 @@ final class ClassMarket {
                 streams.streams(prefix + "consumer", consumers));
         datacentres = new Datacentres(type, study.datacentres(), study.response(), terms);
         volunteers = new Volunteers(
-                type, hosts.homes(), streams.streams(prefix + "host", share(study.homes(), type.homeShare())));
+                type,
+                hosts.homes(),
+                streams.streams(
+                        prefix + "host", share(study.homes(), study.machines(), type, MachineClass::homeShare)));
         reservations = new Reservations(consumers);
         datacentreFailure = 1 - hosts.datacentreSurvival();
         failures = streams.stream(prefix + "failures");
@@ -104,8 +108,21 @@ final class ClassMarket {
         paidByTheHourMicros = new long[consumers];
     }
 
-    private static int share(int all, double share) {
-        return (int) Math.rint(all * share);
+    /** How many of all belong to a class. By largest remainders, the earlier class first among equals, so that the classes add up. */
+    private static int share(
+            int all, List<MachineClass> classes, MachineClass type, ToDoubleFunction<MachineClass> part) {
+        double[] exact = classes.stream()
+                .mapToDouble(one -> all * part.applyAsDouble(one))
+                .toArray();
+        int own = classes.indexOf(type);
+        int left = all;
+        int ahead = 0;
+        for (int c = 0; c < exact.length; c++) {
+            left -= (int) exact[c];
+            double more = exact[c] % 1 - exact[own] % 1;
+            ahead += more > 0 || (more == 0 && c < own) ? 1 : 0;
+        }
+        return (int) exact[own] + (ahead < left ? 1 : 0);
     }
 
     private static long[] scaled(long[] values, double by) {
@@ -186,9 +203,11 @@ final class ClassMarket {
 
     private void buy(int consumer) {
         long value = demand.valueMicros(consumer);
-        long alternative = Math.min(value, book.bestAskMicros(Grade.FIRM).orElse(value));
-        long bid = Math.max(1, (long) (alternative * usefulShare));
-        if (book.bestAskMicros(Grade.INTERRUPTIBLE).orElse(Long.MAX_VALUE) <= bid) {
+        long firm = book.bestAskMicros(Grade.FIRM).orElse(Long.MAX_VALUE);
+        long cheapest = book.bestAskMicros(Grade.INTERRUPTIBLE).orElse(Long.MAX_VALUE);
+        long bid = Math.max(1, (long) (Math.min(value, firm) * usefulShare));
+        // Firm hours are among those that such a bid takes, and come first at the same price.
+        if (cheapest <= bid && cheapest < firm) {
             Fill fill =
                     book.limit(Side.BUY, Grade.INTERRUPTIBLE, bid, 1).fills().get(0);
             Seller home = seller(fill);
@@ -200,7 +219,7 @@ final class ClassMarket {
                 demand.worked(consumer);
             }
             usefulShare = Math.max(0.05, RELIABILITY_MEMORY * usefulShare + (1 - RELIABILITY_MEMORY) * (1 - lost));
-        } else if (book.bestAskMicros(Grade.FIRM).orElse(Long.MAX_VALUE) <= value) {
+        } else if (firm <= value) {
             Fill fill = book.limit(Side.BUY, Grade.FIRM, value, 1).fills().get(0);
             payForHour(consumer, seller(fill), fill.priceMicros());
             firmHours++;
@@ -332,6 +351,11 @@ final class ClassMarket {
 
     long usefulHours() {
         return demand.savedHours();
+    }
+
+    /** Hours of work that still wait for a checkpoint: neither useful nor lost. */
+    long unsavedHours() {
+        return demand.unsavedHours();
     }
 
     /** Hours after which what consumers paid was not what sellers earned, to the micro-credit. */

@@ -20,13 +20,12 @@ final class ComputeMarketModel implements ReplicationModel {
     private final ComputeMarket market;
     private final MarketHistory history;
     private final StepLoop hours;
-    private final int days;
 
     ComputeMarketModel(ComputeMarketStudy study, EventKernel kernel, RandomStreams streams) {
         market = new ComputeMarket(study, streams);
         history = new MarketHistory(market, study.days());
-        days = study.days();
-        hours = new StepLoop(kernel, "hour", VirtualTime.HOUR, days * HOURS_PER_DAY, this::hour);
+
+        hours = new StepLoop(kernel, "hour", VirtualTime.HOUR, study.days() * HOURS_PER_DAY, this::hour);
     }
 
     @Override
@@ -59,7 +58,11 @@ final class ComputeMarketModel implements ReplicationModel {
         double used = volume.soldHours() - volume.reservedIdleHours();
         List<Observation> seen = new ArrayList<>();
         seen.add(new Observation("hours.useful", "useful hours", "h", useful));
-        seen.add(new Observation("hours.lost", "part of the hours used that was lost", "", 1 - useful / used));
+        seen.add(new Observation(
+                "hours.lost",
+                "part of the hours used that was lost",
+                "",
+                (used - useful - market.sum(ClassMarket::unsavedHours)) / used));
         seen.add(new Observation(
                 "hours.home",
                 "part of the hours sold by volunteers",
@@ -86,7 +89,7 @@ final class ComputeMarketModel implements ReplicationModel {
                     "cost" + suffix,
                     "cost of a useful hour" + of,
                     "$/h",
-                    one.volume().paidMicros() / MICROS / one.usefulHours()));
+                    one.usefulHours() == 0 ? Double.NaN : one.volume().paidMicros() / MICROS / one.usefulHours()));
             surplus(seen, suffix, of, one.surplus());
         }
         return seen;
@@ -121,12 +124,12 @@ final class ComputeMarketModel implements ReplicationModel {
                         "payments-balance",
                         "every hour, what consumers paid is what providers earned",
                         unbalanced == 0,
-                        unbalanced + " of " + days * HOURS_PER_DAY + " hours did not balance"),
+                        unbalanced + " of " + hours.completed() + " hours did not balance"),
                 new Check(
                         "capacity-suffices",
                         "every hour, nobody sells more machines than there are, reserved ones included",
                         overcommitted == 0,
-                        overcommitted + " of " + days * HOURS_PER_DAY + " hours were oversold"),
+                        overcommitted + " of " + hours.completed() + " hours were oversold"),
                 new Check(
                         "surplus-adds-up",
                         "the surplus of all is the value of useful hours less all costs",

@@ -54,9 +54,15 @@ public final class ComputeMarketSchema implements StudyKinds {
     private static final Key<Long> WEEKS =
             Key.withDefault("weeks", new IntegerSchema(1, 260), "4", "For how long a machine is reserved.");
     private static final Key<Double> DISCOUNT = Key.withDefault(
-            "discount", DISCOUNT_RANGE, "0.3", "On the price of a single hour; 0 if nothing can be reserved.");
+            "discount",
+            DISCOUNT_RANGE,
+            "0.3",
+            "On the price of a single hour; at 0 machines are reserved only in answer to volunteers.");
     private static final Key<Double> DEEPER = Key.withDefault(
-            "deeper_discount", DISCOUNT_RANGE, "0.6", "The discount of operators who answer volunteers with it.");
+            "deeper_discount",
+            DISCOUNT_RANGE,
+            "0.6",
+            "The discount of operators who answer volunteers with it; they never give less than the usual one.");
     private static final Key<ReservedTerms> RESERVED = Key.withDefault(
             "reserved",
             ObjectSchema.of(

@@ -70,7 +70,9 @@ final class Datacentres {
 
     /** What an operator asks for an hour of a term. */
     long reservedAsk(Seller datacentre, boolean volunteersSold) {
-        double discount = answers(datacentre, volunteersSold) ? terms.deeperDiscount() : terms.discount();
+        double discount = answers(datacentre, volunteersSold)
+                ? Math.max(terms.deeperDiscount(), terms.discount())
+                : terms.discount();
         return Math.max(datacentre.lowestAskMicros, (long) (datacentre.askMicros * (1 - discount)));
     }
 

@@ -110,6 +110,10 @@ final class Demand {
         return savedHours;
     }
 
+    long unsavedHours() {
+        return Arrays.stream(unsaved).sum();
+    }
+
     long savedMicros() {
         return savedMicros;
     }

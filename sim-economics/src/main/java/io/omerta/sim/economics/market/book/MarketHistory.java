@@ -27,16 +27,28 @@ final class MarketHistory {
     MarketHistory(ComputeMarket market, int days) {
         this.market = market;
         day = new double[days];
-        price = new double[market.classes().size()][days];
-        volume = new double[VOLUMES.size()][days];
-        providers = new double[PROVIDERS.size()][days];
-        surplus = new double[PARTIES.size()][days];
+        Arrays.setAll(day, index -> index + 1);
+        price = unknown(market.classes().size(), days);
+        volume = unknown(VOLUMES.size(), days);
+        providers = unknown(PROVIDERS.size(), days);
+        surplus = unknown(PARTIES.size(), days);
         yesterday = new ClassMarket.Volume[price.length];
         Arrays.fill(yesterday, ClassMarket.Volume.NONE);
     }
 
+    /** Curves say nothing of a day that the run does not reach. */
+    private static double[][] unknown(int curves, int days) {
+        double[][] values = new double[curves][days];
+        for (double[] curve : values) {
+            Arrays.fill(curve, Double.NaN);
+        }
+        return values;
+    }
+
     void closeDay(int index) {
-        day[index] = index + 1;
+        for (double[] hours : volume) {
+            hours[index] = 0;
+        }
         for (int c = 0; c < price.length; c++) {
             ClassMarket one = market.classes().get(c);
             ClassMarket.Volume now = one.volume();

@@ -12,7 +12,7 @@ import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.DoublePredicate;
+import java.util.function.Predicate;
 
 /** One replication of a {@link CloudSweepStudy}: every cell with the same luck. */
 final class CloudSweepModel implements ReplicationModel {
@@ -66,19 +66,16 @@ final class CloudSweepModel implements ReplicationModel {
         return hours.undone();
     }
 
-    private int count(Outcome outcome, DoublePredicate condition) {
-        return (int) Arrays.stream(markets)
-                .flatMap(Arrays::stream)
-                .mapToDouble(cell -> cell.change(outcome))
-                .filter(condition)
-                .count();
+    private int count(Predicate<MarketPair> condition) {
+        return (int)
+                Arrays.stream(markets).flatMap(Arrays::stream).filter(condition).count();
     }
 
     @Override
     public List<Observation> observations() {
         int cells = rows.size() * VALUES.size();
-        int creation = count(Outcome.DATACENTRE_PROFIT, change -> change >= -HARMLESS_LOSS_PERCENT);
-        int cannibalisation = count(Outcome.DATACENTRE_PROFIT, change -> change < -SERIOUS_LOSS_PERCENT);
+        int creation = count(cell -> !cell.fallsBy(Outcome.DATACENTRE_PROFIT, HARMLESS_LOSS_PERCENT));
+        int cannibalisation = count(cell -> cell.fallsBy(Outcome.DATACENTRE_PROFIT, SERIOUS_LOSS_PERCENT));
         List<Observation> seen = new ArrayList<>(List.of(
                 new Observation("cells", "cells of the sweep", "", cells),
                 new Observation(
@@ -97,12 +94,12 @@ final class CloudSweepModel implements ReplicationModel {
                         "cells.surplus",
                         "cells in which total surplus rises",
                         "",
-                        count(Outcome.SURPLUS, change -> change > 0)),
+                        count(cell -> cell.rises(Outcome.SURPLUS))),
                 new Observation(
                         "cells.surplus_all",
                         "cells in which total surplus rises, idle capital charged",
                         "",
-                        count(Outcome.SURPLUS_ALL, change -> change > 0))));
+                        count(cell -> cell.rises(Outcome.SURPLUS_ALL)))));
         for (int row = 0; row < markets.length; row++) {
             for (int column = 0; column < VALUES.size(); column++) {
                 for (Outcome outcome : Outcome.MAIN) {

@@ -33,6 +33,16 @@ record MarketPair(PostedPriceMarket alone, PostedPriceMarket mixed) {
         return Double.doubleToRawLongBits(alone.surplus() + mixed.surplus());
     }
 
+    /** Whether there is more with home providers, which a smaller loss is too. */
+    boolean rises(Outcome outcome) {
+        return outcome.of().applyAsDouble(mixed) > outcome.of().applyAsDouble(alone);
+    }
+
+    /** Whether home providers take more than so many per cent; nothing can be taken of nothing. */
+    boolean fallsBy(Outcome outcome, double percent) {
+        return change(outcome) < -percent;
+    }
+
     /** What home providers change, %; NaN where there was a loss or nothing, of which a percentage says nothing. */
     double change(Outcome outcome) {
         double before = outcome.of().applyAsDouble(alone);

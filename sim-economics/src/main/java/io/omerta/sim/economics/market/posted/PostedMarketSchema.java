@@ -6,6 +6,8 @@ import io.omerta.sim.economics.market.MachineCatalogue;
 import io.omerta.sim.economics.market.MachineClass;
 import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.economics.study.StudyKinds;
+import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
@@ -88,7 +90,7 @@ public final class PostedMarketSchema implements StudyKinds {
     private static final Key<ReliabilityStudy.Demand> DEMAND = Key.withDefault(
             "demand", ChoiceSchema.of(ReliabilityStudy.Demand.class), "all-tiers", "Who wants compute.");
     private static final Key<Long> ROUNDS =
-            Key.withDefault("rounds", new IntegerSchema(1, 10_000), "50", "Rounds of 200 hours.");
+            Key.withDefault("rounds", rounds(ReliabilityModel.HOURS_PER_ROUND), "50", "Rounds of 200 hours.");
 
     private static final UnionSchema.Kind<ReliabilityStudy> RELIABILITY = new UnionSchema.Kind<>(
             "reliability-market",
@@ -102,7 +104,7 @@ public final class PostedMarketSchema implements StudyKinds {
                             fields.get(ROUNDS).intValue())));
 
     private static final Key<Long> PREMIUM_ROUNDS =
-            Key.withDefault("rounds", new IntegerSchema(1, 10_000), "10", "Rounds of 500 hours.");
+            Key.withDefault("rounds", rounds(ReliabilityPremiumStudy.HOURS_PER_ROUND), "10", "Rounds of 500 hours.");
 
     private static final UnionSchema.Kind<ReliabilityPremiumStudy> PREMIUM = new UnionSchema.Kind<>(
             "reliability-premium",
@@ -113,8 +115,8 @@ public final class PostedMarketSchema implements StudyKinds {
                     fields -> new ReliabilityPremiumStudy(
                             fields.get(PREMIUM_ROUNDS).intValue())));
 
-    private static final Key<Long> EQUILIBRIUM_ROUNDS =
-            Key.withDefault("rounds", new IntegerSchema(1, 10_000), "30", "Rounds of 300 hours.");
+    private static final Key<Long> EQUILIBRIUM_ROUNDS = Key.withDefault(
+            "rounds", rounds(ReliabilityEquilibriumModel.HOURS_PER_ROUND), "30", "Rounds of 300 hours.");
     private static final Key<ReliabilityEquilibriumStudy.Restarts> RESTARTS = Key.withDefault(
             "restarts",
             ChoiceSchema.of(ReliabilityEquilibriumStudy.Restarts.class),
@@ -133,5 +135,10 @@ public final class PostedMarketSchema implements StudyKinds {
     @Override
     public List<UnionSchema.Kind<? extends EconomicStudy>> kinds() {
         return List.of(CLOUD_IMPACT, CLOUD_SWEEP, RELIABILITY, PREMIUM, EQUILIBRIUM);
+    }
+
+    /** As many rounds as virtual time holds. */
+    private static IntegerSchema rounds(int hoursPerRound) {
+        return new IntegerSchema(1, EventKernel.MAX_TIME_NANOS / VirtualTime.HOUR / hoursPerRound);
     }
 }

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
  * move, consumers choose; it reproduces the 160 of 200 hours that a scarce data centre works. A provider whose job broke off
  * is out of the market for that step, which reproduces the hours worked with home providers. A job counts when it ends. One that
  * breaks off loses half the time between checkpoints, however short it was, which reproduces what rarer checkpoints cost.
+ * That is a mean which holds while checkpoints are frequent; see {@link #savedHours}.
  */
 final class PostedPriceMarket {
     private static final double STEP_HOURS = 0.1;
@@ -135,7 +136,8 @@ final class PostedPriceMarket {
     }
 
     private static double expectedHours(double hourlySurvival, double checkpointHours) {
-        return Checkpoints.expectedHours(JOB_HOURS, StrictMath.pow(hourlySurvival, JOB_HOURS), checkpointHours);
+        return Checkpoints.expectedHours(
+                JOB_HOURS, StrictMath.pow(hourlySurvival, JOB_HOURS), Math.min(JOB_HOURS, checkpointHours));
     }
 
     /**
@@ -174,9 +176,21 @@ final class PostedPriceMarket {
                 end(p, JOB_HOURS);
             } else if (breaksOff(p)) {
                 brokeOff[p] = true;
-                end(p, worked[p] * STEP_HOURS - checkpointHours / 2);
+                end(p, savedHours(p));
             }
         }
+    }
+
+    /**
+     * What is left of a job that breaks off. Half an interval is lost on average only if jobs tend to outlast one. Where it is longer
+     * than half a job or than a machine's mean life, that rule would take more hours than were worked, and the last checkpoint counts.
+     */
+    private double savedHours(int p) {
+        double hours = worked[p] * STEP_HOURS;
+        double meanLifeHours = 1 / StrictMath.log(1 / kinds[p].hourlySurvival());
+        return checkpointHours <= Math.min(JOB_HOURS / 2, meanLifeHours)
+                ? hours - checkpointHours / 2
+                : Math.floor(hours / checkpointHours) * checkpointHours;
     }
 
     private boolean breaksOff(int p) {
@@ -243,7 +257,7 @@ final class PostedPriceMarket {
 
     /** What consumers paid for a useful hour, $; NaN if there was none. */
     double costPerUsefulHour() {
-        return paid / usefulHours;
+        return usefulHours > 0 ? paid / usefulHours : Double.NaN;
     }
 
     double usefulHours() {

@@ -19,7 +19,7 @@ final class ReliabilityEquilibriumModel implements ReplicationModel {
     private static final int PROVIDERS = 20;
     private static final int GROUPS = 3;
     private static final int OF_A_GROUP = 5;
-    private static final int HOURS_PER_ROUND = 300;
+    static final int HOURS_PER_ROUND = 300;
     private static final double VOLATILITY = 0.6;
     private static final double RIVAL_BIDS_PER_HOUR = 0.15;
     private static final double IMITATION = 0.1;
@@ -31,16 +31,16 @@ final class ReliabilityEquilibriumModel implements ReplicationModel {
     private final PromiseMarket market;
     private final RandomStream moves;
     private final StepLoop hours;
-    private final int rounds;
+
     private final double firstSpread;
     private final double[] round;
     private final double[] mean;
     private final double[] spread;
-    private double correlation;
+    private double correlation = Double.NaN;
 
     ReliabilityEquilibriumModel(ReliabilityEquilibriumStudy study, EventKernel kernel, RandomStreams streams) {
         moves = streams.stream("market.imitation");
-        rounds = study.rounds();
+        int rounds = study.rounds();
         double[] thresholds = new double[PROVIDERS];
         for (int p = 0; p < PROVIDERS; p++) {
             thresholds[p] = 1.1 + 2.9 * moves.nextDouble();
@@ -55,6 +55,9 @@ final class ReliabilityEquilibriumModel implements ReplicationModel {
         round = new double[rounds];
         mean = new double[rounds];
         spread = new double[rounds];
+        Arrays.setAll(round, over -> over + 1);
+        Arrays.fill(mean, Double.NaN);
+        Arrays.fill(spread, Double.NaN);
     }
 
     @Override
@@ -69,12 +72,9 @@ final class ReliabilityEquilibriumModel implements ReplicationModel {
         market.hour();
         if (hour % HOURS_PER_ROUND == HOURS_PER_ROUND - 1) {
             int over = hour / HOURS_PER_ROUND;
-            if (over == rounds - 1) {
-                correlation = correlation(thresholds(), earnings());
-            }
+            correlation = correlation(thresholds(), earnings());
             imitate();
             double[] now = thresholds();
-            round[over] = over + 1;
             mean[over] = mean(now);
             spread[over] = spread(now);
         }

@@ -17,7 +17,7 @@ import java.util.List;
 
 /** One replication of a {@link ReliabilityStudy}. */
 final class ReliabilityModel implements ReplicationModel {
-    private static final int HOURS_PER_ROUND = 200;
+    static final int HOURS_PER_ROUND = 200;
 
     private final ReliabilityStudy study;
     private final ReliabilityMarket market;
@@ -30,7 +30,9 @@ final class ReliabilityModel implements ReplicationModel {
         market = new ReliabilityMarket(study.providers(), study.tiers(), streams);
         hours = new StepLoop(kernel, "hour", VirtualTime.HOUR, study.rounds() * HOURS_PER_ROUND, this::hour);
         threshold = new double[study.rounds()];
+        Arrays.fill(threshold, Double.NaN);
         round = new double[study.rounds()];
+        Arrays.setAll(round, over -> over + 1);
     }
 
     @Override
@@ -45,9 +47,7 @@ final class ReliabilityModel implements ReplicationModel {
         market.hour();
         if (hour % HOURS_PER_ROUND == HOURS_PER_ROUND - 1) {
             market.imitate();
-            int over = hour / HOURS_PER_ROUND;
-            round[over] = over + 1;
-            threshold[over] = market.meanThreshold();
+            threshold[hour / HOURS_PER_ROUND] = market.meanThreshold();
         }
         return Double.doubleToRawLongBits(market.usefulHours(0) + market.meanThreshold());
     }
@@ -65,13 +65,13 @@ final class ReliabilityModel implements ReplicationModel {
     @Override
     public List<Observation> observations() {
         List<Observation> seen = new ArrayList<>();
-        double consumers = ReliabilityStudy.CONSUMERS_PER_TIER * (double) study.rounds();
+
         double lowHours = 0;
         int lowTiers = 0;
         for (int t = 0; t < study.tiers().size(); t++) {
             ReliabilityStudy.Tier tier = study.tiers().get(t);
             double rate = market.ratePerUsefulHour(t);
-            double useful = market.usefulHours(t) / consumers;
+            double useful = usefulHoursPerRound(t);
             seen.add(new Observation("rate." + tier.name(), "rate, " + tier.name(), "$/h", rate));
             seen.add(new Observation(
                     "hours." + tier.name(), "useful hours per round and consumer, " + tier.name(), "h", useful));
@@ -90,13 +90,17 @@ final class ReliabilityModel implements ReplicationModel {
         return seen;
     }
 
+    /** Of one consumer of a tier, over the rounds that were run. */
+    private double usefulHoursPerRound(int tier) {
+        double rounds = (double) hours.completed() / HOURS_PER_ROUND;
+        return market.usefulHours(tier) / (ReliabilityStudy.CONSUMERS_PER_TIER * rounds);
+    }
+
     @Override
     public List<Panel> panels() {
         List<ReliabilityStudy.Tier> tiers = study.tiers();
         double[] hoursOf = new double[tiers.size()];
-        Arrays.setAll(
-                hoursOf,
-                tier -> market.usefulHours(tier) / (ReliabilityStudy.CONSUMERS_PER_TIER * (double) study.rounds()));
+        Arrays.setAll(hoursOf, this::usefulHoursPerRound);
         Panel served = new CountPanel(
                 "served",
                 "Who is served",

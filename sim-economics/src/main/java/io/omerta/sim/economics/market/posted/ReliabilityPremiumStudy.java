@@ -21,7 +21,7 @@ import java.util.List;
  * @param rounds of 500 hours, at least 1
  */
 public record ReliabilityPremiumStudy(int rounds) implements EconomicStudy {
-    private static final int HOURS_PER_ROUND = 500;
+    static final int HOURS_PER_ROUND = 500;
     private static final int OF_A_KIND = 5;
     private static final double VOLATILITY = 0.4;
     private static final double RIVAL_BIDS_PER_HOUR = 0.1;

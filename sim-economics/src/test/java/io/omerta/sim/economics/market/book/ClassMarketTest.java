@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.economics.market.Figures;
+import io.omerta.sim.economics.market.MachineClass;
+import io.omerta.sim.economics.study.Replicated;
 import io.omerta.sim.random.RandomStreams;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ClassMarketTest {
@@ -90,5 +93,40 @@ class ClassMarketTest {
             assertTrue(mixed.datacentreMicros() < alone.datacentreMicros(), "seed " + seed);
         }
         assertTrue(withHomes > without, withHomes + " <= " + without);
+    }
+
+    @Test
+    void hoursOfDatacentresAtTheLowestPriceAreNotThoseOfVolunteers() {
+        MachineClass free = new MachineClass("free", "free", 1, new MachineClass.OperatorCosts(0, 0, 0), 0, 1, 1);
+        Replicated market = new Replicated(
+                new ComputeMarketStudy(
+                        List.of(free), Figures.HOSTS, Figures.TASKS, 4, 0, 10, 2, RESERVED, CloudResponse.NONE, 2),
+                1);
+        assertEquals(0, market.mean("hours.home"));
+    }
+
+    @Test
+    void everyConsumerBelongsToAClass() {
+        List<MachineClass> thirds = Stream.of("a", "b", "c")
+                .map(key -> new MachineClass(key, key, 800_000, Figures.MACHINE.datacentre(), 80_000, 1 / 3.0, 1 / 3.0))
+                .toList();
+        for (int consumers = 1; consumers <= 3; consumers++) {
+            ComputeMarket market = new ComputeMarket(
+                    new ComputeMarketStudy(
+                            thirds, Figures.HOSTS, Figures.TASKS, 4, 0, consumers, 2, RESERVED, CloudResponse.NONE, 7),
+                    new RandomStreams(1));
+            for (int hour = 0; hour < 7 * 24; hour++) {
+                market.hour();
+            }
+            assertEquals(consumers, market.count(one -> one.usefulHours() > 0 ? 1 : 0));
+        }
+    }
+
+    @Test
+    void anAnswerToVolunteersIsNeverASmallerDiscount() {
+        Datacentres idle =
+                new Datacentres(Figures.MACHINE, 1, CloudResponse.RESERVED_DISCOUNT, new ReservedTerms(4, 0.7, 0.6));
+        idle.endHour(true);
+        assertEquals(idle.reservedAsk(idle.all()[0], false), idle.reservedAsk(idle.all()[0], true));
     }
 }

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.sim.economics.market.Figures;
+import io.omerta.sim.economics.market.HostSessions;
+import io.omerta.sim.economics.market.Hosts;
+import io.omerta.sim.economics.market.MachineClass;
 import io.omerta.sim.economics.study.Replicated;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,5 +32,28 @@ class CloudSweepStudyTest {
                 new CloudSweepStudy(Figures.MACHINE, Figures.HOSTS, 10, 20, List.of(6.0, 30.0), List.of(0.5), 40), 3);
         assertEquals(
                 8, sweep.mean("cells.creation") + sweep.mean("cells.neutral") + sweep.mean("cells.cannibalisation"));
+    }
+
+    @Test
+    void aSmallerLossIsARiseOfSurplus() {
+        // A hundred data centres for six consumers: idle capital makes a loss. Homes that cost little and stay on
+        // lessen it.
+        MachineClass machine =
+                new MachineClass("m", "m", 1, new MachineClass.OperatorCosts(300_000, 200_000, 0), 1_000, 1, 1);
+        Hosts hosts = new Hosts(0.998, HostSessions.memoryless(0.999999, 5));
+        Replicated sweep =
+                new Replicated(new CloudSweepStudy(machine, hosts, 100, 20, List.of(6.0), List.of(0.5), 40), 1);
+        assertEquals(4, sweep.mean("cells.surplus_all"));
+    }
+
+    @Test
+    void datacentresThatNobodyCanAffordEarnAsBeforeWhileSurplusRises() {
+        MachineClass dear =
+                new MachineClass("m", "m", 800_000, new MachineClass.OperatorCosts(6_000_000, 0, 0), 80_000, 1, 1);
+        Replicated sweep =
+                new Replicated(new CloudSweepStudy(dear, Figures.HOSTS, 10, 20, List.of(6.0), List.of(0.5), 40), 1);
+        assertEquals(4, sweep.mean("cells.creation"));
+        assertEquals(0, sweep.mean("cells.neutral"));
+        assertEquals(4, sweep.mean("cells.surplus"));
     }
 }

@@ -1,9 +1,13 @@
 package io.omerta.sim.economics.market.posted;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.economics.market.Figures;
+import io.omerta.sim.economics.market.HostSessions;
+import io.omerta.sim.economics.market.Hosts;
+import io.omerta.sim.economics.study.Replicated;
 import io.omerta.sim.random.RandomStreams;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -72,5 +76,38 @@ class PostedPriceMarketTest {
         assertEquals(0.8 * 2, floor, 0.01);
         assertTrue(floor < 0.8 * 2);
         assertEquals(0, PostedPriceMarket.scarcityFloor(Figures.HOSTS, 10, TaskValues.MIXED.of(10), 0.5));
+    }
+
+    private static Replicated impact(double checkpointHours) {
+        return new Replicated(
+                new CloudImpactStudy(
+                        Figures.MACHINE,
+                        Figures.HOSTS,
+                        10,
+                        20,
+                        30,
+                        TaskValues.MIXED,
+                        checkpointHours,
+                        50,
+                        PriceFloor.ALONE),
+                2);
+    }
+
+    @Test
+    void aJobWithoutACheckpointLosesWhatItDidAndNoMore() {
+        double[] hours = impact(100).values("hours.mixed");
+        assertArrayEquals(impact(2).values("hours.mixed"), hours);
+        assertTrue(hours[0] > 0 && hours[0] % 2 == 0, hours[0] + " h");
+    }
+
+    @Test
+    void hostsThatSeldomReachACheckpointDoNotLoseMoreThanTheyWork() {
+        Hosts fleeting = new Hosts(0.998, HostSessions.memoryless(0.2, 5));
+        PostedPriceMarket market = new PostedPriceMarket(
+                Figures.MACHINE, fleeting, 0, 20, TaskValues.UNIFORM_HIGH.of(20), 1.9, 0, new RandomStreams(1));
+        for (int hour = 0; hour < 50; hour++) {
+            market.hour();
+        }
+        assertTrue(market.usefulHours() > 0, market.usefulHours() + " h");
     }
 }
