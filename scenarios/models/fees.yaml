@@ -4,7 +4,7 @@ title: How long a transaction waits for what it pays
 description: |
   Transactions bid for places in blocks that they fill to four fifths. Waits by fee are put beside those of Huberman, Leshno
   and Moallemi ("Monopoly without a monopolist", 2021).
-replications: 10
+replications: 30
 duration: 20 d
 warm_up: 2 d
 network:

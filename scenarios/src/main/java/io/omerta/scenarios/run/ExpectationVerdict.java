@@ -9,6 +9,9 @@ import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.stats.MeanInterval;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -86,8 +89,8 @@ final class ExpectationVerdict {
      * has to be within the tolerance.
      */
     private Verdict ofMean(Expectation expectation, String statement, Metric metric, List<ExpectedRange> ranges) {
-        List<ExpectedRange> bounds = expectation.target() == null ? ranges : ranges.subList(0, ranges.size() - 1);
-        Outcome outcome = ofMean(metric.estimate(), bounds);
+        List<ExpectedRange> bounds = withoutTarget(expectation, ranges);
+        Outcome outcome = ofMean(exactMean(metric), bounds);
         String measured = MeasuredText.mean(metric, bounds);
         TargetDifference difference = difference(expectation, metric);
         if (difference != null) {
@@ -97,11 +100,27 @@ final class ExpectationVerdict {
         return verdict(expectation, statement, outcome, measured, -1);
     }
 
-    private static Outcome ofMean(Estimate mean, List<ExpectedRange> ranges) {
-        if (Double.isNaN(mean.value()) || !ranges.stream().allMatch(ExpectedRange::isKnown)) {
+    private static List<ExpectedRange> withoutTarget(Expectation expectation, List<ExpectedRange> ranges) {
+        return expectation.target() == null ? ranges : ranges.subList(0, ranges.size() - 1);
+    }
+
+    /** Summed in decimals: a mean that is on its bound must not be rounded to the other side of it. */
+    private static double exactMean(Metric metric) {
+        double[] values = MeasuredText.observed(metric);
+        return values.length == 0 || !Arrays.stream(values).allMatch(Double::isFinite)
+                ? metric.estimate().value()
+                : Arrays.stream(values)
+                        .mapToObj(BigDecimal::valueOf)
+                        .reduce(BigDecimal.ZERO, BigDecimal::add)
+                        .divide(BigDecimal.valueOf(values.length), MathContext.DECIMAL128)
+                        .doubleValue();
+    }
+
+    private static Outcome ofMean(double mean, List<ExpectedRange> ranges) {
+        if (Double.isNaN(mean) || !ranges.stream().allMatch(ExpectedRange::isKnown)) {
             return Outcome.INCONCLUSIVE;
         }
-        return ranges.stream().allMatch(range -> range.holds(mean.value())) ? Outcome.HELD : Outcome.VIOLATED;
+        return ranges.stream().allMatch(range -> range.holds(mean)) ? Outcome.HELD : Outcome.VIOLATED;
     }
 
     /** How far a metric is from the target of an expectation, or null if it has none. */
@@ -111,7 +130,7 @@ final class ExpectationVerdict {
             return null;
         }
         return target.value() instanceof Expectation.OtherMetric other
-                ? TargetDifference.of(metric, expected.metric(other.metric(), expectation), target.tolerance(), level)
+                ? TargetDifference.of(metric, expected.reference(other, expectation), target.tolerance(), level)
                 : TargetDifference.of(
                         metric, ((Expectation.Constant) target.value()).value(), target.tolerance(), level);
     }
@@ -150,15 +169,22 @@ final class ExpectationVerdict {
                     MeasuredText.mean(metric, ranges) + "; too few to say how exact it is",
                     -1);
         }
-        boolean holds = ranges.stream().allMatch(range -> range.holds(mean.low()) && range.holds(mean.high()));
-        boolean fails = ranges.stream().anyMatch(range -> mean.high() < range.low() || mean.low() > range.high());
+        List<ExpectedRange> limits = withoutTarget(expectation, ranges);
+        boolean holds = limits.stream().allMatch(range -> range.holds(mean.low()) && range.holds(mean.high()));
+        boolean fails = limits.stream().anyMatch(range -> mean.high() < range.low() || mean.low() > range.high());
         Outcome outcome = holds ? Outcome.HELD : fails ? Outcome.VIOLATED : Outcome.INCONCLUSIVE;
+        // Another metric has noise of its own, which a range around its mean does not know.
+        TargetDifference difference = difference(expectation, metric);
+        if (difference != null) {
+            outcome = worse(outcome, difference.outcome());
+        }
         return verdict(
                 expectation,
                 statement,
                 outcome,
                 "mean " + MeasuredText.quantity(mean.value(), metric) + ", " + bounds(mean, ranges, outcome) + " at "
-                        + MeasuredText.percent(level) + " over " + MeasuredText.replications(mean.count()),
+                        + MeasuredText.percent(level) + " over " + MeasuredText.replications(mean.count())
+                        + (difference == null ? "" : difference.words(MeasuredText.unit(metric), outcome)),
                 -1);
     }
 

@@ -9,7 +9,13 @@ package io.omerta.scenarios.run;
  */
 record ExpectedRange(double low, double high, String words) {
     static ExpectedRange around(double value, double margin, String words) {
-        return new ExpectedRange(value - margin, value + margin, words);
+        double reach = reach(value, margin);
+        return new ExpectedRange(value - reach, value + reach, words);
+    }
+
+    /** A margin around a value with what rounding adds to it: 1.1 is within 0.1 of 1. */
+    static double reach(double value, double margin) {
+        return margin == 0 || Double.isInfinite(value) ? margin : margin + 4 * Math.ulp(Math.abs(value) + margin);
     }
 
     boolean isKnown() {

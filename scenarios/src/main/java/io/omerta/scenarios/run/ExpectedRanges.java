@@ -3,12 +3,19 @@ package io.omerta.scenarios.run;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
+import io.omerta.sim.schema.Quantities;
 import io.omerta.sim.stats.Tally;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** What the values of an expectation's metric have to lie in, and which replications do so. */
@@ -17,6 +24,9 @@ final class ExpectedRanges {
     private static final int MEAN = -1;
 
     private final Map<String, Metric> metrics;
+
+    /** Metrics in another unit than their own, by name and that unit. */
+    private final Map<List<String>, Metric> converted = new LinkedHashMap<>();
 
     /** @param metrics by name, in their order */
     ExpectedRanges(Map<String, Metric> metrics) {
@@ -30,6 +40,44 @@ final class ExpectedRanges {
             throw UnmeasuredMetric.named(name, UnmeasuredMetric.place(expectation), metrics.keySet());
         }
         return metric;
+    }
+
+    /** The metric that another is to equal, in the unit of that other if both are of one kind. */
+    Metric reference(Expectation.OtherMetric other, Expectation expectation) {
+        Metric reference = metric(other.metric(), expectation);
+        String unit = metric(expectation.metric(), expectation).unit();
+        return unit.equals(reference.unit())
+                ? reference
+                : converted.computeIfAbsent(List.of(reference.name(), unit), any -> in(unit, reference));
+    }
+
+    private static Metric in(String unit, Metric metric) {
+        Quantities both = Quantities.of(List.of("1 " + metric.unit(), "1 " + unit));
+        if (both == null) {
+            return metric;
+        }
+        BigDecimal from = BigDecimal.valueOf(both.values().get(0));
+        BigDecimal to = BigDecimal.valueOf(both.values().get(1));
+        // In decimals, so that 0.9 s are exactly 900 ms.
+        UnaryOperator<Double> scaled = value -> Double.isFinite(value)
+                ? BigDecimal.valueOf(value)
+                        .multiply(from)
+                        .divide(to, MathContext.DECIMAL128)
+                        .doubleValue()
+                : value;
+        Estimate mean = metric.estimate();
+        return new Metric(
+                metric.name(),
+                metric.label(),
+                unit,
+                metric.perReplication().stream().map(scaled).toList(),
+                new Estimate(
+                        scaled.apply(mean.value()),
+                        scaled.apply(mean.low()),
+                        scaled.apply(mean.high()),
+                        mean.level(),
+                        mean.method(),
+                        mean.count()));
     }
 
     /** Those of the mean. */
@@ -61,11 +109,12 @@ final class ExpectedRanges {
         double value;
         String words;
         if (target.value() instanceof Expectation.OtherMetric other) {
-            Metric reference = metric(other.metric(), expectation);
+            Metric reference = reference(other, expectation);
             value = replication == MEAN
                     ? reference.estimate().value()
                     : reference.perReplication().get(replication);
-            words = "equals the " + reference.label()
+            words = (reference.label().startsWith("the ") ? "equals " : "equals the ")
+                    + reference.label()
                     + (replication == MEAN && !ExpectationVerdict.isOfReplications(expectation.over())
                             ? ", " + MeasuredText.quantity(value, reference) + ","
                             : "");
@@ -97,7 +146,9 @@ final class ExpectedRanges {
 
     /** Of the mean over replications; NaN with fewer than two observations. */
     private static double standardError(Metric metric) {
-        double[] values = MeasuredText.observed(metric);
+        double[] values = Arrays.stream(MeasuredText.observed(metric))
+                .filter(Double::isFinite)
+                .toArray();
         return values.length < 2 ? Double.NaN : Tally.of(values).standardError();
     }
 

@@ -28,10 +28,7 @@ record TargetDifference(Estimate difference, double margin, double visible, Outc
 
     /** Of a metric and a number. */
     static TargetDifference of(Metric metric, double target, Tolerance tolerance, double level) {
-        double[] observed = metric.perReplication().stream()
-                .mapToDouble(Double::doubleValue)
-                .filter(Double::isFinite)
-                .toArray();
+        double[] observed = MeasuredText.observed(metric);
         Estimate mean = MeanInterval.oneSidedBounds(observed, level);
         return of(
                 observed,
@@ -53,7 +50,8 @@ record TargetDifference(Estimate difference, double margin, double visible, Outc
             differences[i] =
                     metric.perReplication().get(i) - target.perReplication().get(i);
         }
-        double[] observed = Arrays.stream(differences).filter(Double::isFinite).toArray();
+        double[] observed =
+                Arrays.stream(differences).filter(each -> !Double.isNaN(each)).toArray();
         return of(
                 observed,
                 MeanInterval.oneSidedBounds(observed, level),
@@ -68,18 +66,18 @@ record TargetDifference(Estimate difference, double margin, double visible, Outc
         double margin = tolerance instanceof Absolute absolute
                 ? absolute.difference()
                 : Math.abs(target) * ((Relative) tolerance).fraction();
-        return new TargetDifference(difference, margin, Double.NaN, outcome(difference, margin));
+        return new TargetDifference(
+                difference, margin, Double.NaN, outcome(difference, ExpectedRange.reach(target, margin)));
     }
 
     private static Outcome outcome(Estimate difference, double margin) {
-        if (Double.isNaN(difference.value())) {
-            return Outcome.INCONCLUSIVE;
+        if (!Double.isFinite(difference.value())) {
+            return Double.isNaN(difference.value()) ? Outcome.INCONCLUSIVE : Outcome.VIOLATED;
         }
         // One replication is compared as it is: a model without chance needs no more.
         double low = difference.hasInterval() ? difference.low() : difference.value();
         double high = difference.hasInterval() ? difference.high() : difference.value();
-        double rounding = 4 * Math.ulp(margin);
-        if (low >= -margin - rounding && high <= margin + rounding) {
+        if (low >= -margin && high <= margin) {
             return Outcome.HELD;
         }
         return low > margin || high < -margin ? Outcome.VIOLATED : Outcome.INCONCLUSIVE;
@@ -89,6 +87,9 @@ record TargetDifference(Estimate difference, double margin, double visible, Outc
     private static TargetDifference ofStandardErrors(double[] observed, Estimate difference, double count) {
         if (observed.length < 2) {
             return new TargetDifference(difference, Double.NaN, Double.NaN, Outcome.INCONCLUSIVE);
+        }
+        if (!Double.isFinite(difference.value())) {
+            return new TargetDifference(difference, Double.NaN, Double.NaN, outcome(difference, 0));
         }
         double error = Tally.of(observed).standardError();
         double quantile = MeanInterval.standardErrors(count, observed.length);
@@ -113,7 +114,7 @@ record TargetDifference(Estimate difference, double margin, double visible, Outc
         return difference.low() == difference.high()
                 ? ""
                 : "; the difference is from " + number(difference.low()) + " to " + number(difference.high()) + unit
-                        + ", where " + NumberText.written(margin) + " is allowed";
+                        + ", where " + number(margin) + " is allowed";
     }
 
     private static String number(double value) {

@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -303,6 +304,78 @@ class ExpectationVerdictTest {
         assertThrows(InvalidInputException.class, () -> verdicts.of(expect(Over.MEAN, null, null, target)));
     }
 
+    @Test
+    void aMeanOnItsBoundIsNotRoundedToTheOtherSide() {
+        assertEquals(Outcome.HELD, bounds(Over.MEAN, 0.8, null, 0.7, 0.7, 1));
+    }
+
+    @Test
+    void aValueAtTheEdgeOfItsToleranceIsWithinIt() {
+        Target one = new Target(new Constant(1), new Absolute(0.1));
+        Target less = new Target(new Constant(0.8), new Absolute(0.1));
+
+        assertEquals(Outcome.HELD, outcome(expect(Over.MEAN, null, null, one), "t50", 1.1, 1.1, 1.1));
+        assertEquals(Outcome.HELD, outcome(expect(Over.EVERY, null, null, less), "t50", 0.7, 0.7, 0.7));
+        assertEquals(Outcome.VIOLATED, outcome(expect(Over.MEAN, null, null, one), "t50", 1.1001, 1.1001, 1.1001));
+    }
+
+    @Test
+    void anInfiniteMeanEqualsNoNumber() {
+        for (Tolerance tolerance : List.of(new Absolute(1), new StandardErrors(1))) {
+            Expectation hundred = expect(Over.MEAN, null, null, new Target(new Constant(100), tolerance));
+
+            assertEquals(Outcome.VIOLATED, outcome(hundred, "t50", 100, 100, Double.POSITIVE_INFINITY));
+        }
+    }
+
+    @Test
+    void anotherMetricIsComparedInTheSameUnit() {
+        Map<String, Metric> metrics = Map.of(
+                "t50", metric("t50", 900, 1100, 1500),
+                "same", metric("same", "the same in seconds", "s", 0.9, 1.1, 1.5),
+                "longer", metric("longer", "longer time", "s", 900, 1100, 1500));
+
+        for (Over over : List.of(Over.MEAN, Over.EVERY, Over.INTERVAL)) {
+            assertEquals(
+                    Outcome.HELD, equal(metrics, over, "same", new Absolute(0)).outcome());
+            assertEquals(
+                    Outcome.VIOLATED,
+                    equal(metrics, over, "longer", new Absolute(0)).outcome());
+        }
+    }
+
+    @Test
+    void anIntervalCountsTheNoiseOfTheOtherMetric() {
+        Target other = new Target(new OtherMetric("t90"), new Absolute(1));
+
+        assertEquals(Outcome.INCONCLUSIVE, both(Over.INTERVAL, other, new double[] {100, 100, 100}, T50));
+        assertEquals(Outcome.HELD, both(Over.INTERVAL, other, T50, T50));
+    }
+
+    @Test
+    void manyStandardErrorsCanStillShowADifference() {
+        double[] values = IntStream.range(0, 30).mapToDouble(i -> i % 3).toArray();
+        Target far = new Target(new Constant(100), new StandardErrors(10));
+
+        assertEquals(Outcome.VIOLATED, outcome(expect(Over.MEAN, null, null, far), "t50", values));
+    }
+
+    @Test
+    void aComparisonWithATheoryReadsAsASentence() {
+        Map<String, Metric> metrics = Map.of(
+                "t50", metric("t50", T50),
+                "theory", metric("theory", "the same by Erlang", "ms", 100.123456, 100.123456, 100.123456));
+
+        Verdict verdict = equal(metrics, Over.MEAN, "theory", new Relative(0.05));
+
+        assertTrue(verdict.statement().contains("t50 equals the same by Erlang"), verdict.statement());
+        assertTrue(verdict.measured().endsWith("where 5.01 is allowed"), verdict.measured());
+    }
+
+    private static Verdict equal(Map<String, Metric> metrics, Over over, String other, Tolerance tolerance) {
+        return verdicts(metrics).of(expect(over, null, null, new Target(new OtherMetric(other), tolerance)));
+    }
+
     private static Outcome bounds(Over over, @Nullable Double atLeast, @Nullable Double atMost, double... values) {
         return outcome(expect(over, atLeast, atMost, null), "t50", values);
     }
@@ -345,11 +418,11 @@ class ExpectationVerdictTest {
     }
 
     private static Metric metric(String name, double... values) {
+        return metric(name, "label of " + name, "ms", values);
+    }
+
+    private static Metric metric(String name, String label, String unit, double... values) {
         return new Metric(
-                name,
-                "label of " + name,
-                "ms",
-                Arrays.stream(values).boxed().toList(),
-                MeanInterval.studentT(values, 0.95));
+                name, label, unit, Arrays.stream(values).boxed().toList(), MeanInterval.studentT(values, 0.95));
     }
 }

@@ -73,7 +73,7 @@ public final class MeanInterval {
      */
     public static double standardErrors(double count, int observations) {
         return TDistribution.of(observations - 1.0)
-                .inverseCumulativeProbability(NormalDistribution.of(0, 1).cumulativeProbability(count));
+                .inverseSurvivalProbability(NormalDistribution.of(0, 1).survivalProbability(count));
     }
 
     /**
