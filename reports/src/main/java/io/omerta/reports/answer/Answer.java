@@ -182,7 +182,11 @@ public record Answer(String sentence, List<Integer> figures, List<Integer> table
         Quantity.Value least = rising.get(0);
         Quantity.Value most = rising.get(rising.size() - 1);
         if (least.estimate().value() == most.estimate().value()) {
-            return Sentence.of(List.of(quantity.label() + ": " + quantity.text(least) + " in every variant"));
+            String where = observed.size() == quantity.values().size()
+                    ? " in every variant"
+                    : " in " + observed.size() + " of " + quantity.values().size()
+                            + " variants, not observed in the rest";
+            return Sentence.of(List.of(quantity.label() + ": " + quantity.text(least) + where));
         }
         String values = observed.size() <= TOLD_MAX
                 ? String.join(

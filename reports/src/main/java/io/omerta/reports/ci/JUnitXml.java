@@ -4,19 +4,23 @@ import io.omerta.reports.text.Markup;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /**
  * {@code junit.xml}: one test suite for the run, one test case for each verdict. A violated property is a failure, an
  * inconclusive one is skipped with the reason. A run that checks nothing has one test case, that it came to its end: some readers
- * take a file without any for a failure.
+ * take a file without any for a failure. So has one that was interrupted, whose verdicts are of a part of it.
  */
 public final class JUnitXml {
     private JUnitXml() {}
 
     public static String text(RunResult result) {
-        List<Verdict> verdicts = result.verdicts().isEmpty() ? List.of(ending(result)) : result.verdicts();
+        List<Verdict> verdicts = new ArrayList<>(result.verdicts());
+        if (verdicts.isEmpty() || result.completion() != RunResult.Completion.COMPLETE) {
+            verdicts.add(ending(result));
+        }
         StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite");
         attribute(xml, "name", result.scenario());
         attribute(xml, "tests", Integer.toString(verdicts.size()));

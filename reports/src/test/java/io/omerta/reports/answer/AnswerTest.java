@@ -102,4 +102,15 @@ final class AnswerTest {
     void whatStayedAtZeroAnswersNothing() {
         assertEquals("", sentence(List.of(), List.of(metric("lost", "messages lost", "", 0))));
     }
+
+    @Test
+    void whatSomeVariantsDidNotObserveIsNotTheSameInEveryVariant() {
+        assertEquals(
+                "Delay: 100 ms in 1 of 2 variants, not observed in the rest.",
+                sentence(
+                        List.of(),
+                        List.of(
+                                metric("few/delay", "delay (few)", "ms", Double.NaN),
+                                metric("many/delay", "delay (many)", "ms", 100))));
+    }
 }

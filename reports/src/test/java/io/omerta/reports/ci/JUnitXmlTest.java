@@ -1,6 +1,7 @@
 package io.omerta.reports.ci;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.reports.SampleRun;
 import io.omerta.reports.Xml;
@@ -59,5 +60,12 @@ final class JUnitXmlTest {
         assertEquals(
                 "x < 3 && \"y\"\nmeasured: ]]>\nevidence: <e>",
                 testCase.getTextContent().strip());
+    }
+
+    @Test
+    void anInterruptedRunHasASkippedCaseThatSaysSo() {
+        String xml = JUnitXml.text(SampleRun.interrupted(List.of(0)));
+
+        assertTrue(xml.contains("message=\"inconclusive: interrupted\""), xml);
     }
 }

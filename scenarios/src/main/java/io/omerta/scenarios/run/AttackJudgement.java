@@ -75,7 +75,7 @@ final class AttackJudgement {
         BitSet exercised = exercised();
         exercised.or(successes);
         Occurrences succeeded = tookPlace && isToldBySeeds(resisted)
-                ? new Occurrences(successes.cardinality(), exercised.cardinality())
+                ? new Occurrences(successes.cardinality(), telling(exercised, successes))
                 : new Occurrences(0, 0);
         List<Verdict> verdicts = new ArrayList<>(happened);
         Outcome outcome;
@@ -245,6 +245,19 @@ final class AttackJudgement {
                             : (long) exercisedBy(claim).cardinality());
         }
         return counts;
+    }
+
+    /** How many of the replications with an attack show what came of it: one that observed nothing may hide a success. */
+    private int telling(BitSet exercised, BitSet successes) {
+        BitSet telling = (BitSet) exercised.clone();
+        for (Claim claim : attack.resisted()) {
+            if (claim instanceof Measured measured && isOfReplications(claim)) {
+                Expectation expectation = measured.expectation();
+                telling.and(expectations.replications(expectation, !isRare(expectation)));
+            }
+        }
+        telling.or(successes);
+        return telling.cardinality();
     }
 
     /** The replications in which something that is to be resisted was not. */

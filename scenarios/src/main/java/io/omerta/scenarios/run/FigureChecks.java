@@ -49,16 +49,17 @@ public final class FigureChecks {
      * @return the verdict: held if the figure comes out as it is expected to
      */
     Verdict add(PublishedFigure figure, String variant, Metric metric) {
-        double[] values = metric.perReplication().stream()
-                .mapToDouble(Double::doubleValue)
-                .filter(value -> !Double.isNaN(value))
-                .toArray();
+        double[] values = MeasuredText.observed(metric);
+        int all = metric.perReplication().size();
         TargetDifference difference = TargetDifference.of(
                 metric,
                 figure.published(),
                 figure.tolerance(),
                 metric.estimate().level());
-        Check check = new Check(figure, variant, metric, difference.margin(), classify(difference, values));
+        Classification found = classify(difference, values);
+        // What was not observed may have been anything: it never makes a figure come out as expected.
+        boolean open = values.length < all && found == figure.expected();
+        Check check = new Check(figure, variant, metric, difference.margin(), open ? null : found);
         checks.add(check);
         return new Verdict(
                 ID_PREFIX + figure.id(),
@@ -67,8 +68,10 @@ public final class FigureChecks {
                         + tolerance(check) + ") is " + words(figure.expected()),
                 check.outcome(),
                 words(check.found()) + ": mean " + NumberText.estimate(metric.estimate()) + unit(metric) + " over "
-                        + NumberText.count(values.length)
-                        + (values.length == 1 ? " replication" : " replications"),
+                        + MeasuredText.replications(values.length)
+                        + (values.length == all || values.length == 0
+                                ? ""
+                                : "; observed in " + values.length + " of " + all + " replications"),
                 "",
                 "");
     }

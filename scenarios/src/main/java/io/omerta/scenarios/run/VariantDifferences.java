@@ -2,6 +2,7 @@ package io.omerta.scenarios.run;
 
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Comparison;
+import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.stats.HolmCorrection;
@@ -15,7 +16,8 @@ import java.util.Map;
 final class VariantDifferences {
     static final String TABLE = "differences";
 
-    private record Row(Metric metric, String variant, PairedComparison comparison) {}
+    /** @param pairs replications that both variants have, observed or not */
+    private record Row(Metric metric, String variant, PairedComparison comparison, int pairs) {}
 
     private VariantDifferences() {}
 
@@ -39,7 +41,7 @@ final class VariantDifferences {
             metrics.forEach((variant, own) -> {
                 Metric metric = own.get(name);
                 if (metric != null && !variant.equals(comparison.baseline())) {
-                    rows.add(new Row(metric, variant, compared(metric, reference, level)));
+                    rows.add(new Row(metric, variant, compared(metric, reference, level), pairs(metric, reference)));
                 }
             });
         }
@@ -48,8 +50,7 @@ final class VariantDifferences {
 
     /** One metric less the same of another variant, replication by replication. */
     static Metric difference(Metric metric, Metric less, double level) {
-        int pairs =
-                Math.min(metric.perReplication().size(), less.perReplication().size());
+        int pairs = pairs(metric, less);
         List<Double> differences = new ArrayList<>();
         for (int i = 0; i < pairs; i++) {
             differences.add(
@@ -64,9 +65,12 @@ final class VariantDifferences {
     }
 
     private static PairedComparison compared(Metric metric, Metric reference, double level) {
-        int pairs = Math.min(
-                metric.perReplication().size(), reference.perReplication().size());
+        int pairs = pairs(metric, reference);
         return PairedComparison.of(values(metric, pairs), values(reference, pairs), level);
+    }
+
+    private static int pairs(Metric one, Metric two) {
+        return Math.min(one.perReplication().size(), two.perReplication().size());
     }
 
     private static double[] values(Metric metric, int count) {
@@ -88,7 +92,7 @@ final class VariantDifferences {
                                     ? ""
                                     : " (" + row.metric().unit() + ")"),
                     row.variant(),
-                    NumberText.estimate(row.comparison().difference()),
+                    difference(row),
                     probability(adjusted[i]),
                     number(row.comparison().varianceRatio())));
         }
@@ -104,6 +108,15 @@ final class VariantDifferences {
                         + " seeds.",
                 List.of("metric", "variant", "difference", "p (Holm)", "variance ratio"),
                 cells);
+    }
+
+    /** A mean of those replications alone in which both variants observed something says so. */
+    private static String difference(Row row) {
+        Estimate difference = row.comparison().difference();
+        return NumberText.estimate(difference)
+                + (difference.count() == 0 || difference.count() == row.pairs()
+                        ? ""
+                        : " (in " + difference.count() + " of " + row.pairs() + ")");
     }
 
     private static String probability(double p) {

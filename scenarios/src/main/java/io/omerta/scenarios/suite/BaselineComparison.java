@@ -127,7 +127,8 @@ public final class BaselineComparison {
         boolean regression = is.name().equals(Measure.BREAK_EVEN)
                 && (is.value() < (1 - LARGEST_FALL) * was.value()
                         || (Double.isNaN(was.value()) && !Double.isNaN(is.value())));
-        if (regression || (outside(is.value(), was) && outside(was.value(), is))) {
+        boolean cameOrWent = Double.isNaN(was.value()) != Double.isNaN(is.value());
+        if (regression || cameOrWent || (outside(is.value(), was) && outside(was.value(), is))) {
             changes.add(new Change(attack, is.variant(), is.name().replace('_', ' '), text(was), text(is), regression));
         }
     }

@@ -91,6 +91,23 @@ class AttackJudgementTest {
         assertTrue(message.contains("unknown property \"acounting\"") && message.contains("accounting"), message);
     }
 
+    @Test
+    void aSeedThatDidNotObserveWhatIsToBeResistedIsNoEvidenceOfResistance() {
+        RunOutcome outcome = run(
+                "replications=20",
+                "workload={type: gossip, messages: 1, fanout: 3}",
+                "attack.resisted[0]={id: soon, metric: gossip.t90, over: every, at_most: 1 h}");
+        long observed = outcome.result().metrics().stream()
+                .filter(metric -> metric.name().equals("defended/gossip.t90"))
+                .findFirst()
+                .orElseThrow()
+                .estimate()
+                .count();
+
+        assertTrue(observed > 0 && observed < 20, "some rumours reach nine tenths, and some do not");
+        assertEquals(new Occurrences(0, observed), outcome.attacks().get(0).succeeded());
+    }
+
     private static RunOutcome run(String... overrides) {
         return Runs.run(Runs.scenario(SILENCE, overrides));
     }

@@ -105,6 +105,17 @@ class FigureChecksTest {
         assertEquals(FigureChecks.TABLE, outcome.result().tables().get(0).id());
     }
 
+    @Test
+    void replicationsThatObservedNothingNeverMakeAFigureComeOutAsExpected() {
+        double[] some = {99.9, 100, Double.NaN, 100.1};
+        Verdict verdict = new FigureChecks().add(figure(100, HALF, Classification.CONFIRMED), "", metric(some));
+
+        assertEquals(Outcome.INCONCLUSIVE, verdict.outcome());
+        assertTrue(verdict.measured().endsWith("; observed in 3 of 4 replications"), verdict.measured());
+        assertEquals(Outcome.INCONCLUSIVE, outcome(Classification.CONTRADICTED, 101, some));
+        assertEquals(Outcome.VIOLATED, outcome(Classification.CONFIRMED, 101, some));
+    }
+
     private static String found(double published, Tolerance tolerance, double... values) {
         Verdict verdict =
                 new FigureChecks().add(figure(published, tolerance, Classification.CONFIRMED), "", metric(values));

@@ -60,6 +60,13 @@ class VariantDifferencesTest {
                 VariantDifferences.of(new Comparison("off", List.of()), metrics(Map.of("on", BASELINE)), 0.95));
     }
 
+    @Test
+    void aDifferenceOfSomeReplicationsSaysOfHowMany() {
+        Table table = table(Map.of("off", BASELINE), Map.of("on", new double[] {11, Double.NaN, 31, Double.NaN}));
+
+        assertEquals("1 ± 0 (in 2 of 4)", table.rows().get(0).get(2));
+    }
+
     @SafeVarargs
     private static Table table(Map<String, double[]>... variants) {
         return VariantDifferences.of(new Comparison("off", List.of("t50")), metrics(variants), 0.95)

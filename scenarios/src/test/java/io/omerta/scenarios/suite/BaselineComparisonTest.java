@@ -66,6 +66,16 @@ class BaselineComparisonTest {
         assertTrue(line.contains("not there"), line);
     }
 
+    @Test
+    void aMeasureThatIsObservedInOneRunOnlyIsAChange() {
+        AttackResult seen = attack(0, gain(10, 2));
+        AttackResult unseen = attack(0, gain(Double.NaN, 0));
+
+        assertEquals(1, compare(seen, unseen).lines().size());
+        assertEquals(1, compare(unseen, seen).lines().size());
+        assertEquals(List.of(), compare(unseen, unseen).lines());
+    }
+
     private static BaselineComparison compare(AttackResult before, AttackResult now) {
         return BaselineComparison.of("before", new AttackRecord("unknown", List.of(before)), List.of(now));
     }

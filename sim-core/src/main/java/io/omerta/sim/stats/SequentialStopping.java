@@ -55,12 +55,15 @@ public record SequentialStopping(int atLeast, int atMost, double relativeHalfWid
     }
 
     /**
-     * Whether the mean is known well enough.
+     * Whether the mean is known well enough; never before {@link #SAFE_START} replications have observed something.
      *
      * @param values one for each replication, in order
      * @param level confidence level in (0, 1)
      */
     public boolean isPrecise(double[] values, double level) {
+        if (Observations.present(values).length < SAFE_START) {
+            return false;
+        }
         for (int size = values.length - LOOK_BACK + 1; size <= values.length; size++) {
             if (size < 2 || !(roughness(Arrays.copyOf(values, size), level) <= 1)) {
                 return false;

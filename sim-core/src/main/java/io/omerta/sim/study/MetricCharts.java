@@ -57,6 +57,7 @@ public final class MetricCharts implements ChartKinds {
             if (sorted.length == 0) {
                 return List.of();
             }
+            int all = study.observations(metric).size();
             double[] x = Arrays.stream(sorted).distinct().toArray();
             double[] share = Arrays.stream(x)
                     .map(value -> (double) Arrays.stream(sorted)
@@ -68,7 +69,10 @@ public final class MetricCharts implements ChartKinds {
             return List.of(new Chart.Lines(
                     "distribution-" + metric,
                     "Distribution: " + axis.label(),
-                    "Share of replications in which it is at most so large.",
+                    "Share of replications in which it is at most so large"
+                            + (sorted.length == all
+                                    ? "."
+                                    : ", among the " + sorted.length + " of " + all + " that have a value."),
                     axis,
                     Chart.Axis.linear("replications", ""),
                     List.of(Chart.Series.line(metric, x, share)),

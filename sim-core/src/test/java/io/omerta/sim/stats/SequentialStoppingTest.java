@@ -70,4 +70,12 @@ class SequentialStoppingTest {
     void refusesAnUnsafeStart() {
         assertThrows(IllegalArgumentException.class, () -> new SequentialStopping(5, 100, 0.05));
     }
+
+    @Test
+    void replicationsThatObservedNothingAreNoPartOfTheSafeStart() {
+        double[] two = new double[10];
+        Arrays.fill(two, 2, 10, Double.NaN);
+
+        assertTrue(RULE.wanted(two, 0.95) > 10);
+    }
 }

@@ -62,4 +62,14 @@ class MetricChartsTest {
         assertEquals(List.of(), new MetricCharts.Distribution("size").charts(nothing));
         assertEquals(List.of(), new MetricCharts.Scatter("size", "cost").charts(nothing));
     }
+
+    @Test
+    void aDistributionOfSomeReplicationsSaysOfHowMany() {
+        Study study = study(new double[][] {{3, 0}, {Double.NaN, 0}, {2, 0}});
+
+        String caption =
+                new MetricCharts.Distribution("size").charts(study).get(0).caption();
+
+        assertTrue(caption.endsWith("among the 2 of 3 that have a value."), caption);
+    }
 }
