@@ -19,7 +19,7 @@ public final class Warnings {
     private Warnings() {}
 
     /** The note that warns of something. */
-    static String note(String sentence) {
+    public static String note(String sentence) {
         return PREFIX + sentence;
     }
 

@@ -63,12 +63,13 @@ public final class SearchReport {
 
     private static Table table(SearchSpec spec, Found found) {
         Objective first = spec.objectives().get(0);
-        Comparator<Trial> order =
-                Comparator.comparingDouble(trial -> trial.metrics().get(0));
+        // What was not observed comes last, whichever way is better.
+        Comparator<Trial> order = Comparator.comparingDouble(
+                trial -> (first.maximal() ? -1 : 1) * trial.metrics().get(0));
         List<Trial> best = new ArrayList<>(List.of(found.best()));
         found.trials().stream()
                 .filter(trial -> !trial.equals(found.best()))
-                .sorted(first.maximal() ? order.reversed() : order)
+                .sorted(order)
                 .limit(MOST_ROWS - 1)
                 .forEach(best::add);
         List<String> columns = new ArrayList<>(List.of("changes"));
@@ -105,7 +106,8 @@ public final class SearchReport {
                 .toArray();
         double[] best = values.clone();
         for (int i = 1; i < count; i++) {
-            boolean better = objective.maximal() ? !(best[i] < best[i - 1]) : !(best[i] > best[i - 1]);
+            boolean better =
+                    Double.isNaN(best[i - 1]) || (objective.maximal() ? best[i] > best[i - 1] : best[i] < best[i - 1]);
             best[i] = better ? best[i] : best[i - 1];
         }
         return new Chart.Lines(

@@ -7,6 +7,7 @@ import io.omerta.scenarios.model.Sensitivity.Factor;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.run.EarlyEnds;
 import io.omerta.scenarios.run.IdleSettings;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
@@ -19,6 +20,7 @@ import io.omerta.sim.stats.MorrisScreening;
 import io.omerta.sim.stats.SobolIndices;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,10 +63,10 @@ final class SensitivityReport {
                 List.of(),
                 tables,
                 charts,
-                notes());
+                notes(complete));
     }
 
-    private List<String> notes() {
+    private List<String> notes(boolean complete) {
         List<String> notes = new ArrayList<>(scenario.report().notes());
         // Every point of a design sets every key.
         notes.addAll(IdleSettings.of(sweep.points().get(0).scenario()));
@@ -74,7 +76,27 @@ final class SensitivityReport {
                 .ifPresent(first -> notes.addAll(EarlyEnds.warnings(
                         sweep.points().get(first.point()).scenario(),
                         runs.stream().map(PointRun::undone).toList())));
+        if (!scenario.expectations().isEmpty() || !scenario.figures().isEmpty() || scenario.attack() != null) {
+            notes.add(Warnings.note("a sweep with a method judges no expectations, figures or attacks; a run does"));
+        }
+        if (complete) {
+            sweep.metrics().forEach(metric -> notes.addAll(gaps(metric)));
+        }
         return notes;
+    }
+
+    /** A warning if a metric has no value at some points: where it has none, the factors may matter most. */
+    private List<String> gaps(String metric) {
+        double[] outputs = outputs(metric);
+        long missing = Arrays.stream(outputs).filter(Double::isNaN).count();
+        return missing == 0
+                ? List.of()
+                : List.of(
+                        Warnings.note(metric + " has no value at " + missing + " of " + outputs.length + " points, so "
+                                + (sensitivity.method() instanceof Sensitivity.Morris
+                                        ? "the effects are those between the other points alone"
+                                        : "it has no indices")
+                                + "; choose ranges in which every replication observes it"));
     }
 
     /** A check that failed anywhere, with the first place where it did. */
@@ -114,11 +136,12 @@ final class SensitivityReport {
         }
     }
 
-    /** The mean over replications at each point; NaN where one of them observed nothing. */
+    /** The mean over replications at each point; NaN where one of them observed nothing, or nothing finite. */
     private double[] outputs(String metric) {
         double[] outputs = new double[sweep.points().size()];
         for (PointRun run : runs) {
-            outputs[run.point()] += run.value(metric) / scenario.replications();
+            double value = run.value(metric);
+            outputs[run.point()] += Double.isFinite(value) ? value / scenario.replications() : Double.NaN;
         }
         return outputs;
     }

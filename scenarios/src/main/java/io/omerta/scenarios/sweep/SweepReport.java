@@ -91,10 +91,14 @@ public final class SweepReport {
         return Warnings.ofPoints(byName);
     }
 
-    /** The metrics shown: those asked for, or all of the first point. */
+    /** The metrics shown: those asked for, or all that any point has. */
     private List<String> metrics() {
         return sweep.metrics().isEmpty()
-                ? points.get(0).metrics().stream().map(Metric::name).toList()
+                ? points.stream()
+                        .flatMap(point -> point.metrics().stream())
+                        .map(Metric::name)
+                        .distinct()
+                        .toList()
                 : sweep.metrics();
     }
 

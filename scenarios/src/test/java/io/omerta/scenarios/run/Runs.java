@@ -62,16 +62,18 @@ final class Runs {
     }
 
     static RunOutcome run(Scenario scenario, CancellationToken cancellation, RunContext.TraceSinks traces) {
-        return ScenarioRun.run(
-                scenario,
-                new RunContext(
-                        1,
-                        new RunCommandLine(List.of("run", "small.yaml"), "small.yaml", "", List.of()),
-                        "unknown",
-                        false,
-                        Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
-                        (variant, completed, total, events) -> {},
-                        cancellation,
-                        traces));
+        return ScenarioRun.run(scenario, context(cancellation, traces));
+    }
+
+    static RunContext context(CancellationToken cancellation, RunContext.TraceSinks traces) {
+        return new RunContext(
+                1,
+                new RunCommandLine(List.of("run", "small.yaml"), "small.yaml", "", List.of()),
+                "unknown",
+                false,
+                Clock.fixed(Instant.EPOCH, ZoneOffset.UTC),
+                (variant, completed, total, events) -> {},
+                cancellation,
+                traces);
     }
 }

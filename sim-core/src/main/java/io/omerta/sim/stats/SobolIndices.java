@@ -3,6 +3,8 @@ package io.omerta.sim.stats;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.record.Estimate;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -32,6 +34,10 @@ public record SobolIndices(Estimate first, Estimate total) {
         }
         double tail = ConfidenceLevel.tail(level);
         int rows = design.rows();
+        if (!Arrays.stream(outputs).allMatch(Double::isFinite)) {
+            Estimate unknown = Estimate.point(Double.NaN, rows);
+            return Collections.nCopies(design.parameters(), new SobolIndices(unknown, unknown));
+        }
         int[] all = new int[rows];
         for (int row = 0; row < rows; row++) {
             all[row] = row;

@@ -1,0 +1,116 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.search.SearchReport;
+import io.omerta.scenarios.shard.ReplicationKey;
+import io.omerta.scenarios.sweep.DesignPlan;
+import io.omerta.scenarios.sweep.DesignRun;
+import io.omerta.scenarios.sweep.SweepReport;
+import io.omerta.sim.agents.search.Search;
+import io.omerta.sim.agents.search.SearchMethod;
+import io.omerta.sim.agents.search.SearchSpec;
+import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.RunResult;
+import io.omerta.sim.replication.CancellationToken;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sweeps and searches in which a metric has no value at some points: with few to tell, a rumour never reaches nine tenths. */
+class StudiesWithGapsTest {
+    private static final String RUMOUR =
+            """
+            schema_version: 1
+            network: {preset: omerta, nodes: 30}
+            workload: {type: gossip, messages: 1, fanout: 3}
+            replications: 1
+            """;
+
+    @ParameterizedTest
+    @CsvSource({"'sobol, rows: 8', it has no indices", "morris, between the other points alone"})
+    void aDesignWarnsOfPointsWithoutAValue(String method, String consequence) {
+        List<String> warnings = Warnings.in(design(method, "gossip.t90"));
+
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(warnings.get(0).contains("gossip.t90 has no value at "), warnings.get(0));
+        assertTrue(warnings.get(0).contains(consequence), warnings.get(0));
+    }
+
+    @Test
+    void aDesignWarnsThatItJudgesNoExpectation() {
+        assertEquals(List.of(), Warnings.in(design("morris", "network.sent")));
+        assertEquals(
+                List.of("Warning: a sweep with a method judges no expectations, figures or attacks; a run does"),
+                Warnings.in(design("morris", "network.sent", "expect=[{metric: network.sent, at_most: 5}]")));
+    }
+
+    @Test
+    void aSweepShowsTheMetricsThatOnlyLaterPointsHave() {
+        Scenario scenario = Runs.scenario(
+                RUMOUR,
+                "duration=1 h",
+                "sweep={axes: [{key: workload, values: [{type: gossip, messages: 1}, {type: mempool}]}]}");
+        Sweep sweep = Objects.requireNonNull(scenario.sweep());
+        List<RunResult> points = sweep.points().stream()
+                .map(point -> Runs.run(point.scenario()).result())
+                .toList();
+
+        List<String> columns = SweepReport.of(
+                        scenario, sweep, points, points.get(0).manifest())
+                .tables()
+                .get(0)
+                .columns();
+
+        assertTrue(columns.containsAll(List.of("gossip.coverage", "mempool.mined")), columns::toString);
+    }
+
+    @Test
+    void aPointOfASearchWithoutAValueIsNeverAmongTheBest() {
+        List<Search.Trial> trials = Stream.of(5.0, Double.NaN, 3.0)
+                .map(value -> new Search.Trial(Map.of("key", value.toString()), List.of(value), 1))
+                .toList();
+        SearchSpec spec = new SearchSpec(
+                SearchMethod.BANDIT, List.of(), List.of(new SearchSpec.Objective("gossip.t90", true)), 3);
+
+        RunResult report = SearchReport.of(
+                Runs.run(Runs.scenario(RUMOUR)).result(), spec, new Search.Found(trials, trials.get(0)));
+
+        assertArrayEquals(
+                new double[] {5, 5, 5},
+                ((Chart.Lines) report.charts().get(0)).series().get(0).y());
+        assertEquals(
+                List.of("key=5.0", "key=3.0", "key=NaN"),
+                report.tables().get(0).rows().stream().map(row -> row.get(0)).toList());
+    }
+
+    private static RunResult design(String method, String metric, String... overrides) {
+        Scenario scenario = Runs.scenario(
+                RUMOUR + "sweep: {method: " + method + ", metrics: [" + metric + "],"
+                        + " factors: [{key: workload.fanout, from: 1, to: 8, whole: true}]}\n",
+                overrides);
+        Sweep sweep = Objects.requireNonNull(scenario.sweep());
+        DesignPlan plan = new DesignPlan(scenario, sweep);
+        RunContext context = Runs.context(new CancellationToken(), variant -> ScenarioReplication.UNWATCHED);
+        Map<ReplicationKey, FoundReplication> found = new ConcurrentHashMap<>();
+        ReplicationBatch.run(
+                plan.size(), plan::task, context, (number, one) -> found.put(plan.key(number), plan.kept(one)));
+        return DesignRun.of(
+                        scenario,
+                        sweep,
+                        Objects.requireNonNull(sweep.sensitivity()),
+                        (run, replication) -> found.get(new ReplicationKey(run, replication)),
+                        0,
+                        context)
+                .result();
+    }
+}
