@@ -47,39 +47,61 @@ public final class FirstFailure {
 
     /** One replication of a scenario, with all that it is made of and expects. */
     static ScenarioDraft alone(Scenario scenario, Path directory) {
-        ScenarioDraft draft = expectingResistance(
-                ScenarioDraft.of(scenario.resolvedYaml(), directory).with("replications", "1"));
-        for (String key : OF_MANY) {
-            draft = draft.has(key) ? draft.without(key) : draft;
-        }
+        ScenarioDraft draft =
+                ScenarioDraft.of(scenario.resolvedYaml(), directory).with("replications", "1");
         for (int i = draft.length("expect") - 1; i >= 0; i--) {
             String place = "expect[" + i + "]";
             String own = draft.value(place + ".id");
             String id = own == null ? place : own;
-            boolean concerns =
-                    scenario.expectations().stream().anyMatch(each -> each.id().equals(id));
             // One that is known by its place needs a name, because its place changes when others are left out.
-            draft = concerns ? draft.with(place + ".id", named(id)) : draft.without(place);
+            draft = isExpected(scenario, id) ? draft.with(place + ".id", named(id)) : draft.without(place);
             draft = draft.has(place + ".variant") ? draft.without(place + ".variant") : draft;
+        }
+        draft = expectingResistance(draft, scenario);
+        for (int i = 0; i < draft.length("expect"); i++) {
+            draft = judgedAlone(draft, "expect[" + i + "]");
+        }
+        for (String key : OF_MANY) {
+            draft = draft.has(key) ? draft.without(key) : draft;
         }
         return draft;
     }
 
     /** What a property of a scenario is called in its drafts: {@code expect[2]} becomes {@code expect-2}. */
     static String named(String property) {
-        return property.replaceFirst("^expect\\[(\\d+)]$", "expect-$1");
+        return property.replaceFirst("^expect\\[(\\d+)]$", "expect-$1")
+                .replaceFirst("^attack\\.resisted\\[(\\d+)]$", "attack-resisted-$1");
     }
 
     /** What an attack is to be resisted by is expected like anything else. */
-    private static ScenarioDraft expectingResistance(ScenarioDraft draft) {
+    private static ScenarioDraft expectingResistance(ScenarioDraft draft, Scenario scenario) {
         ScenarioDraft expecting = draft;
         for (int i = 0; i < draft.length("attack.resisted"); i++) {
             String claim = "attack.resisted[" + i + "]";
             if (draft.has(claim + ".metric")) {
-                expecting = expecting.adding("expect", String.valueOf(draft.yaml(claim)));
+                String own = draft.value(claim + ".id");
+                String id = own == null || isExpected(scenario, own) ? named(claim) : own;
+                expecting = expecting.adding(
+                        "expect", String.valueOf(draft.with(claim + ".id", id).yaml(claim)));
             }
         }
         return expecting;
+    }
+
+    private static boolean isExpected(Scenario scenario, String id) {
+        return scenario.expectations().stream().anyMatch(each -> each.id().equals(id));
+    }
+
+    /** One replication has no interval and tells little of a rate: it fails if it counts against them. */
+    private static ScenarioDraft judgedAlone(ScenarioDraft draft, String place) {
+        if ("interval".equals(draft.value(place + ".over"))) {
+            return draft.with(place + ".over", "mean");
+        }
+        boolean often = draft.has(place + ".in_at_least");
+        if (often == draft.has(place + ".in_at_most")) {
+            return draft;
+        }
+        return often ? draft.with(place + ".in_at_least", "1") : draft.with(place + ".in_at_most", "0");
     }
 
     /** Without the expectations that are met: they say nothing of the failure, and smaller runs need not meet them. */
@@ -103,6 +125,12 @@ public final class FirstFailure {
     }
 
     static boolean wantsSomething(Expectation expectation) {
-        return expectation.atLeast() != null || expectation.target() != null;
+        Expectation.Target target = expectation.target();
+        boolean needsMore = expectation.atLeast() != null && expectation.atLeast() > 0
+                || target != null
+                        && !(target.value() instanceof Expectation.Constant constant && constant.value() == 0);
+        // What may be true only rarely describes the failure.
+        Expectation.Share share = expectation.share();
+        return share != null && share.atLeast() == null ? !needsMore : needsMore;
     }
 }

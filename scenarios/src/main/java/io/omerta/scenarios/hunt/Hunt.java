@@ -2,6 +2,7 @@ package io.omerta.scenarios.hunt;
 
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
+import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.agents.search.Experiment;
 import io.omerta.sim.agents.search.SearchMethod;
@@ -92,7 +93,11 @@ public final class Hunt implements Experiment {
     public static boolean hasPrey(Scenario scenario) {
         return scenario.mesh().workload() instanceof SessionsSpec
                 || scenario.mesh().workload() instanceof ModelledWorkload modelled && modelled.hasProperties()
-                || scenario.expectations().stream().anyMatch(each -> !FirstFailure.wantsSomething(each));
+                || scenario.expectations().stream().anyMatch(each -> !FirstFailure.wantsSomething(each))
+                || scenario.attack() != null
+                        && scenario.attack().resisted().stream()
+                                .anyMatch(claim -> claim instanceof Attack.Measured measured
+                                        && !FirstFailure.wantsSomething(measured.expectation()));
     }
 
     /**

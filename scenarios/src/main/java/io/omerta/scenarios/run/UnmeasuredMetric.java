@@ -171,6 +171,9 @@ public final class UnmeasuredMetric {
         for (Scenario alternative : properties.isEmpty() ? List.<Scenario>of() : alternatives) {
             judged.addAll(checked(alternative));
             alternative.expectations().forEach(expectation -> judged.add(expectation.id()));
+            if (alternative.attack() != null) {
+                alternative.attack().resisted().forEach(claim -> judged.add(claim.id()));
+            }
         }
         refuseProperties(scenario, properties, place, judged);
     }

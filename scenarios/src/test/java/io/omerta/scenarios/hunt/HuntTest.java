@@ -9,16 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.UnmeasuredMetric;
 import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An adversary finds what a missing rule allows, and leaves a small scenario that shows it. */
 class HuntTest {
@@ -44,6 +47,8 @@ class HuntTest {
     /** Nobody who is cut off can get funds back that no settlement frees, whatever the rules are. */
     private static final String CUT_OFF =
             "faults=[{type: partition, at: 2 s, duration: 2 h, groups: [[node_0, node_1, node_2], others]}]";
+
+    private static final String GOSSIP = "workload={type: gossip, messages: 3}";
 
     private static final int RUNS = 400;
 
@@ -188,13 +193,12 @@ class HuntTest {
 
     @Test
     void thereIsNothingToViolateWhereOnlySuccessIsExpected() {
-        String gossip = "workload={type: gossip, messages: 3}";
         assertTrue(Hunt.hasPrey(scenario()));
         assertEquals(
                 List.of(false, true),
                 List.of(
-                        Hunt.hasPrey(scenario(gossip, "expect=[{metric: gossip.coverage, at_least: 0.5}]")),
-                        Hunt.hasPrey(scenario(gossip, "expect=[{metric: gossip.t50, at_most: 900}]"))));
+                        Hunt.hasPrey(scenario(GOSSIP, "expect=[{metric: gossip.coverage, at_least: 0.5}]")),
+                        Hunt.hasPrey(scenario(GOSSIP, "expect=[{metric: gossip.t50, at_most: 900}]"))));
     }
 
     /** What a language model did in a run is found like anything else, and repeats itself by its recorded answers. */
@@ -217,5 +221,41 @@ class HuntTest {
                 Objects.requireNonNull(Trial.of(ScenarioLoader.load(file, List.of()), Long.MAX_VALUE, () -> false));
         assertNotNull(again.of("honest"));
         assertEquals(least.events(), again.events());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "over: interval, at_most: 5",
+                "over: rate, at_most: 5, in_at_least: 0.5",
+                "over: rate, at_least: 5, in_at_most: 0.5",
+                "over: every, at_least: 0, at_most: 5",
+                "over: every, equals: 0, tolerance: {absolute: 0}"
+            })
+    void everyWayToExpectLittleCanBeViolatedByOneRun(String little) {
+        Scenario noisy = scenario(GOSSIP, "expect=[{id: quiet, metric: network.sent, " + little + "}]");
+
+        assertTrue(Hunt.hasPrey(noisy));
+        assertEquals("quiet", violated(hunt(noisy, 1).failing()));
+        assertEquals("quiet", violated(FirstFailure.of(noisy, Path.of(""), null, trials(1))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'id: quiet,', quiet, quiet", "'', attack.resisted[0], attack-resisted-0"})
+    void whatAnAttackIsToBeResistedByIsHuntedAndMinimised(String id, String property, String found) {
+        Scenario attacked = scenario(
+                GOSSIP,
+                "attack={id: A1, attacker: all, idea: Noise., defence: None.,"
+                        + " happened: [{metric: gossip.coverage, over: any, at_least: 0.01}],"
+                        + " resisted: [{" + id + " metric: network.sent, over: every, at_most: 5}]}");
+
+        UnmeasuredMetric.refuseProperties(attacked, List.of(property), "--property");
+        assertTrue(Hunt.hasPrey(attacked));
+        assertEquals(found, violated(hunt(attacked, 1).failing()));
+        assertEquals(found, violated(FirstFailure.of(attacked, Path.of(""), property, trials(1))));
+    }
+
+    private static String violated(@Nullable Failing failing) {
+        return failing == null ? "nothing" : failing.violation().id();
     }
 }
