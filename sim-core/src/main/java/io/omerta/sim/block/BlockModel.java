@@ -89,12 +89,13 @@ public final class BlockModel implements ReplicationModel {
     }
 
     /**
-     * Lets visitors come, the first after the first gap.
+     * Lets visitors come, the first after the first gap. Several arrivals at the same steps are independent of each other.
      *
      * @param gap law of the times between them, nanoseconds
      */
     public void arrivals(Sampler gap, Steps steps) {
-        RandomStream stream = streams.stream(steps.name() + ".arrivals");
+        // The first has the stream of a purpose that has only one.
+        RandomStream stream = streams.stream(steps.name() + ".arrivals", steps.arrivals++ - 1L);
         // An arrival schedules the next of its own type, which it is told as its target.
         int type = kernel.eventType(steps.name() + " arrive", (target, source, a, b, c, body) -> {
             kernel.schedule(now() + nanos(gap, stream), SOURCE, target, target, 0, 0, 0, null);

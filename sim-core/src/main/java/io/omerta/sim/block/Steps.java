@@ -25,6 +25,9 @@ public final class Steps implements Block {
     private final List<Step> steps = new ArrayList<>();
     private Tally times = new Tally();
 
+    /** How many streams of arrivals lead here. */
+    int arrivals;
+
     Steps(BlockModel model, String name) {
         this.model = model;
         this.name = name;

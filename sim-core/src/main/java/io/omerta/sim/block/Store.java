@@ -44,7 +44,7 @@ public final class Store implements Block {
 
     @Override
     public int waiting() {
-        return takers.length();
+        return takers.length() + bringers.size();
     }
 
     /** Whether the visitor has left what it carries; if not, it waits. */

@@ -204,4 +204,29 @@ class BlockModelTest {
                 "1 units of beds are given back, but only 0 were taken",
                 assertThrows(IllegalStateException.class, model::start).getMessage());
     }
+
+    /** Two Poisson streams are one of twice the rate: M/M/1 at a load of a half waits one service time. */
+    @Test
+    void twoArrivalsAtTheSameStepsAreIndependent() {
+        Study study = Experiment.of(model -> {
+                    Steps customers =
+                            model.steps("customers").serve(model.server("teller", 1, new Exponential(SECOND)));
+                    model.arrivals(new Exponential(4 * SECOND), customers);
+                    model.arrivals(new Exponential(4 * SECOND), customers);
+                })
+                .run();
+
+        assertNear(1, metric(study, "teller.wait"));
+    }
+
+    @Test
+    void whoFindsAStoreFullWaitsAtIt() {
+        BlockModel model = new BlockModel(new PrimitiveKernel(QueueKind.HEAP), new RandomStreams(1));
+        Store shelf = model.store("shelf", 1);
+        model.beginWith(3, model.steps("bringers").put(shelf));
+
+        model.start();
+
+        assertEquals(2, shelf.waiting());
+    }
 }
