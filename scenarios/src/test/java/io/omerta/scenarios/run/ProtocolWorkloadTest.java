@@ -173,6 +173,155 @@ class ProtocolWorkloadTest {
                 value(run(once, String.format(java.util.Locale.ROOT, crash, ", lose_durable_state: true")), "gave_up"));
     }
 
+    /** Changes the protocol: each text is followed by what stands in its place. */
+    private void rewrite(String... texts) throws IOException {
+        String file = SHOP;
+        for (int i = 0; i < texts.length; i += 2) {
+            assertTrue(file.contains(texts[i]), texts[i]);
+            file = file.replace(texts[i], texts[i + 1]);
+        }
+        Files.writeString(folder.resolve("shop.omt"), file);
+    }
+
+    /** The answer, and behind it the end of the three seconds, wait until 5 s. */
+    @Test
+    void aTimerThatRanOutInAPauseIsNotTakenForOneThatWasStartedSince() throws IOException {
+        rewrite(
+                "ASKING -> SERVED on ANSWER when message.reply == YES",
+                """
+                state HEARD
+                ASKING -> HEARD on ANSWER when message.reply == YES
+                HEARD -> SERVED auto when pieces == 0 else -> ASKING
+                """);
+
+        ReplicationFindings findings = run(
+                "workload.sessions=1",
+                "workload.roles={Buyer: [node_0]}",
+                "faults=[{type: pause, at: 1 ms, duration: 4999 ms, nodes: [node_0]}]");
+
+        assertEquals(8, value(findings, "gave_up_after"));
+    }
+
+    @Test
+    void anInvariantMustHoldAtTheBeginning() throws IOException {
+        rewrite("eventually Answered", "invariant Sells ( ALL(Shop, s => s.sold > 0) )\neventually Answered");
+
+        assertFalse(held(run(), "Sells"));
+    }
+
+    @Test
+    void anInvariantMustHoldWhenADiskWasLost() throws IOException {
+        rewrite(
+                "eventually Answered",
+                "invariant Remembers ( ALL(Buyer, b => b.state != Buyer.SERVED) or ALL(Shop, s => s.sold > 0) )\neventually Answered",
+                "state SOLD terminal",
+                "state SOLD idle\n state SHUT terminal\n SOLD -> SHUT on timeout(SOON)");
+        String crash = "faults=[{type: crash, at: 2 s, duration: 1 s, nodes: [node_0], lose_durable_state: LOST}]";
+        String shop = "workload.roles={Shop: [node_0]}";
+
+        assertTrue(held(run("workload.sessions=1", shop, crash.replace("LOST", "false")), "Remembers"));
+        assertFalse(held(run("workload.sessions=1", shop, crash.replace("LOST", "true")), "Remembers"));
+    }
+
+    @Test
+    void whatHappensAtTheDeadlineIsInTime() throws IOException {
+        rewrite("b.state == Buyer.REFUSED", "b.state == Buyer.GAVE_UP");
+
+        ReplicationFindings findings = run("faults=[{type: loss, at: 0 s, nodes: all, probability: 1}]");
+
+        assertEquals(40, value(findings, "gave_up"));
+        assertTrue(held(findings, "Answered"));
+    }
+
+    @Test
+    void aStateThatAMachinePassesWithinOneStepIsCounted() throws IOException {
+        rewrite("OPEN -> SOLD on ORDER", "state PACKING\n PACKING -> SOLD auto\n OPEN -> PACKING on ORDER");
+
+        ReplicationFindings findings = run("workload.count={packed: Shop.PACKING}");
+
+        assertEquals(40, value(findings, "packed"));
+        assertEquals(0, value(findings, "packed_stay"));
+    }
+
+    @Test
+    void aStayEndsWhenTheDiskIsLost() {
+        ReplicationFindings findings = run(
+                "workload.sessions=1",
+                "workload.count={asking: Buyer.ASKING}",
+                "faults=[{type: crash, at: 1 ms, nodes: all, lose_durable_state: true}]");
+
+        assertEquals(0.001, value(findings, "asking_stay"));
+    }
+
+    @Test
+    void aMachineThatNeverStartedHasStayedNowhere() {
+        ReplicationFindings findings =
+                run("workload.count={open: Shop.OPEN}", "faults=[{type: crash, at: 0 s, nodes: all}]");
+
+        assertEquals(Double.NaN, value(findings, "open_stay"));
+    }
+
+    /** Sessions take two seconds, so that twenty are under way when the warm-up ends. */
+    @Test
+    void sharesAreOfTheSessionsThatBeganAfterTheWarmUp() {
+        ReplicationFindings findings = run(
+                "warm_up=2950 ms",
+                "workload.interval=100 ms",
+                "workload.arrivals=periodic",
+                "faults=[{type: slow, at: 0 s, nodes: all, processing_delay: 1 s}]");
+
+        assertEquals(10, value(findings, "sessions"));
+        assertEquals(1, value(findings, "ended"));
+        assertEquals(2, value(findings, "messages"));
+    }
+
+    @Test
+    void messagesAreCountedAsLiarsSendThem() {
+        String repeat = "workload.liars=[{type: repeat, nodes: all, after: 10 s}]";
+
+        assertEquals(0, value(run("workload.liars=[{type: withhold, nodes: all}]"), "orders"));
+        assertEquals(80, value(run(repeat.replace("10 s", "0 s")), "orders"));
+    }
+
+    @Test
+    void aLiarThatIsPausedRepeatsNothing() {
+        ReplicationFindings findings = run(
+                "workload.sessions=1",
+                "workload.liars=[{type: repeat, nodes: all}]",
+                "faults=[{type: pause, at: 1 ms, nodes: all}]");
+
+        assertEquals(
+                List.of(1.0),
+                findings.observations().stream()
+                        .filter(observation -> observation.name().equals("network.sent"))
+                        .map(observation -> observation.value())
+                        .toList());
+    }
+
+    @Test
+    void aLiarNamesSomebodyElse() throws IOException {
+        rewrite(
+                "( reply Reply )", "( seller peer_id )",
+                "reply IF in_stock(message.pieces) THEN YES ELSE NO", "seller peer_id",
+                "message.reply == YES", "message.seller == message.sender");
+
+        assertEquals(40, value(run("workload.liars=[{type: alter, nodes: all, messages: [ANSWER]}]"), "refused"));
+    }
+
+    @Test
+    void aNumberIsFoundWhereverTheFileOfALiarKeepsIt() throws IOException {
+        Files.writeString(
+                folder.resolve("sly.omt"), SHOP.replace("store ( sold uint )", "store ( hidden uint\n sold uint )"));
+
+        assertEquals(
+                value(run(), "sold"), value(run("workload.liars=[{type: run, nodes: all, file: sly.omt}]"), "sold"));
+    }
+
+    @Test
+    void theWidestRangeIsDrawnFrom() {
+        assertEquals(0x1p62, value(run("workload.draw.pieces={to: " + Long.MAX_VALUE + "}"), "sold"), 0x1p61);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -181,8 +330,13 @@ class ProtocolWorkloadTest {
                 "workload.calls=['Buyer.buyy(Shop, 1)']|did you mean buy?",
                 "workload.calls=['Buyer.buy(Shop)']|expected ,",
                 "workload.calls=['Buyer.buy(Shop[2], 1)']|there is no Shop[2]; the members are Buyer, Shop",
+                "workload.calls=['Buyer[2].buy(Shop, 1)']|there is no Buyer[2]; the members are Buyer, Shop",
+                "workload.calls=['Buyer[0].buy(Shop, 1)']|there is no Buyer[0]",
+                "workload.roles={Buyer: 10}|a session needs 11 nodes for its roles; there are 10",
+                "workload.parameters={SOON: 500 us}|protocols count in whole milliseconds",
                 "workload.calls=['Buyer.buy(Shop, -1)']|pieces of type uint",
                 "workload.count={x: Buyer.SERVD}|did you mean Buyer.SERVED?",
+                "workload.count={messages: ORDER}|two metrics would be called protocol.messages",
                 "workload.answers={in_stok: true}|the protocol has no native function \"in_stok\"",
                 "workload.answers={in_stock: 3}|in_stock of type bool",
                 "workload.parameters={SOONER: 1 s}|there is no parameter SOONER",

@@ -92,7 +92,9 @@ final class Alteration {
             return others.isEmpty() ? value : new Value.EnumMember(others.get(stream.nextInt(others.size())));
         }
         if (value instanceof PeerId) {
-            return members.get(stream.nextInt(members.size())).peer;
+            List<Member> others =
+                    members.stream().filter(each -> !each.peer.equals(value)).toList();
+            return others.isEmpty() ? value : others.get(stream.nextInt(others.size())).peer;
         }
         if (value instanceof Hash) {
             return hasher.hash(SignedBody.DOMAIN, ValueList.of(value));

@@ -42,7 +42,7 @@ sealed interface Count {
     record Messages(String name, String what) implements Count {}
 
     /** A number that machines keep, as it is when their session or the run ends. */
-    record Variable(String name, String role, String what, int variable, boolean isDuration) implements Count {}
+    record Variable(String name, String role, String what, String variable, boolean isDuration) implements Count {}
 
     /** Without a choice: every state in which a machine ends. */
     static List<Count> ends(TransactionSpec transaction) {
@@ -74,12 +74,12 @@ sealed interface Count {
                     return Arrivals.of(name, actor, state);
                 }
             }
-            for (int i = 0; i < actor.variables().size(); i++) {
-                VariableModel variable = actor.variables().get(i);
+            for (VariableModel variable : actor.variables()) {
                 if (isNumber(variable.type())) {
                     known.add(actor.name() + "." + variable.name());
                     if (text.equals(known.get(known.size() - 1))) {
-                        return new Variable(name, actor.name(), text, i, variable.type() == Type.Scalar.DURATION);
+                        return new Variable(
+                                name, actor.name(), text, variable.name(), variable.type() == Type.Scalar.DURATION);
                     }
                 }
             }

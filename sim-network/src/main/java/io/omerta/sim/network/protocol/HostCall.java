@@ -37,6 +37,10 @@ record HostCall(String text, String role, int member, TriggerModel trigger, long
         if (!roles.contains(role)) {
             throw unknown("role", role, roles);
         }
+        if (bracket >= 0 && cast.member(caller) == null) {
+            throw new IllegalArgumentException("\"" + text + "\": there is no " + caller + "; the members are "
+                    + String.join(", ", cast.members()));
+        }
         MachineSpec machine = transaction.machine(role);
         reader.expect(".");
         String name = reader.next("the name of a trigger");

@@ -1,5 +1,8 @@
 package io.omerta.sim.network.protocol;
 
+import io.omerta.protocol.language.model.StateModel;
+import io.omerta.protocol.language.model.TransitionModel;
+import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.wire.Value;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.stats.DelayHistogram;
@@ -8,6 +11,8 @@ import io.omerta.sim.stats.Tally;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** What is counted of sessions. */
 final class Marks {
@@ -23,6 +28,10 @@ final class Marks {
 
     private final List<Count> counts;
     private final List<Tallies> tallies = new ArrayList<>();
+
+    /** Number of the first session that began after the warm-up: shares and lengths are of those from it on. */
+    private long firstSession;
+
     private long sessions;
     private long missed;
     private long sent;
@@ -33,8 +42,20 @@ final class Marks {
         clear();
     }
 
+    /** @throws IllegalArgumentException if a count takes the name of another metric */
+    static void requireDistinctMetrics(List<Count> counts) {
+        Set<String> names = new TreeSet<>();
+        for (Observation metric : new Marks(counts).observations(List.of(), 0)) {
+            if (!names.add(metric.name())) {
+                throw new IllegalArgumentException(
+                        "two metrics would be called " + metric.name() + "; give the count another name");
+            }
+        }
+    }
+
     /** What was counted so far does not count. */
     void clear() {
+        firstSession += sessions;
         sessions = 0;
         missed = 0;
         sent = 0;
@@ -48,7 +69,9 @@ final class Marks {
     }
 
     void ends(Session session, long nowNanos) {
-        lengths.add(nowNanos - session.begunNanos);
+        if (session.number >= firstSession) {
+            lengths.add(nowNanos - session.begunNanos);
+        }
         session.members.forEach(member -> remains(member, nowNanos));
     }
 
@@ -57,8 +80,8 @@ final class Marks {
         missed++;
     }
 
-    void sends(String message) {
-        sent++;
+    void sends(Session session, String message) {
+        sent += session.number >= firstSession ? 1 : 0;
         for (int i = 0; i < counts.size(); i++) {
             if (counts.get(i) instanceof Count.Messages of && of.what().equals(message)) {
                 tallies.get(i).messages++;
@@ -66,8 +89,20 @@ final class Marks {
         }
     }
 
-    void arrives(Member member, long nowNanos) {
-        String state = member.configuration.state().name();
+    /** One transition of a step, which may pass through several states. */
+    void moves(Member member, MachineEffect.Moved moved, long nowNanos) {
+        TransitionModel transition = moved.transition();
+        TransitionModel.Branch otherwise = transition.otherwise();
+        int to = (moved.otherwise() && otherwise != null ? otherwise : transition.then()).to();
+        if (to != transition.from()) {
+            List<StateModel> states = member.machine.model().states();
+            leaves(member, states.get(transition.from()).name(), nowNanos);
+            member.sinceNanos = nowNanos;
+            arrives(member, states.get(to).name(), nowNanos);
+        }
+    }
+
+    private void arrives(Member member, String state, long nowNanos) {
         for (int i = 0; i < counts.size(); i++) {
             if (counts.get(i) instanceof Count.Arrivals of && of.concerns(member, state)) {
                 tallies.get(i).after.add(nowNanos - member.session.begunNanos);
@@ -75,8 +110,11 @@ final class Marks {
         }
     }
 
-    /** @param state that the machine was in until now */
+    /** @param state that the machine was in until now, if it had started */
     void leaves(Member member, String state, long nowNanos) {
+        if (!member.hasStarted) {
+            return;
+        }
         for (int i = 0; i < counts.size(); i++) {
             if (counts.get(i) instanceof Count.Arrivals of && of.concerns(member, state)) {
                 tallies.get(i).stays.add((nowNanos - member.sinceNanos) / 1e9);
@@ -89,7 +127,7 @@ final class Marks {
         leaves(member, member.configuration.state().name(), nowNanos);
         for (int i = 0; i < counts.size(); i++) {
             if (counts.get(i) instanceof Count.Variable of && of.role().equals(member.role())) {
-                Value value = member.configuration.variable(of.variable());
+                Value value = member.variable(of.variable());
                 if (value instanceof Value.Int number) {
                     tallies.get(i).values.add(of.isDuration() ? number.value() / 1e3 : number.value());
                 } else if (value instanceof Value.Fixed number) {

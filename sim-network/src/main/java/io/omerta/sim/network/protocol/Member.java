@@ -1,11 +1,15 @@
 package io.omerta.sim.network.protocol;
 
+import io.omerta.protocol.language.model.VariableModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.Instance;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Value;
 import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One machine of a session, with what its node keeps for it: all of it durable, but for the timers. */
 final class Member {
@@ -38,6 +42,9 @@ final class Member {
 
     private long[] handles = {};
 
+    /** By timer: how often it was stopped after it had run out, while it waited for the end of a pause. */
+    private int[] overtaken = {};
+
     Member(Session session, int place, int node, PeerId peer, TransactionSpec transaction, String role) {
         this.session = session;
         this.place = place;
@@ -51,6 +58,18 @@ final class Member {
 
     String role() {
         return machine.model().name();
+    }
+
+    /** By name, since what a liar runs may keep it at another place; null if it has none of that name. */
+    @Nullable
+    Value variable(String name) {
+        List<VariableModel> variables = machine.model().variables();
+        for (int i = 0; i < variables.size(); i++) {
+            if (variables.get(i).name().equals(name)) {
+                return configuration.variable(i);
+            }
+        }
+        return null;
     }
 
     void is(Configuration next) {
@@ -71,6 +90,7 @@ final class Member {
             int before = deadlines.length;
             deadlines = Arrays.copyOf(deadlines, timer + 1);
             handles = Arrays.copyOf(handles, timer + 1);
+            overtaken = Arrays.copyOf(overtaken, timer + 1);
             Arrays.fill(deadlines, before, timer + 1, NONE);
         }
         deadlines[timer] = deadlineNanos;
@@ -84,6 +104,25 @@ final class Member {
         }
         deadlines[timer] = NONE;
         return handles[timer];
+    }
+
+    /** A timer was stopped too late to keep it from firing. */
+    void overtake(int timer) {
+        overtaken[timer]++;
+    }
+
+    /** A timer fires; false if it is one that was stopped, though it may have been started anew since. */
+    boolean fires(int timer) {
+        if (overtaken[timer] > 0) {
+            overtaken[timer]--;
+            return false;
+        }
+        return disarm(timer) >= 0;
+    }
+
+    /** Its node has crashed: nothing waits there any more. */
+    void crash() {
+        Arrays.fill(overtaken, 0);
     }
 
     boolean isArmed(int timer) {

@@ -144,7 +144,7 @@ final class Parties {
         ProtocolSpec.Range range = spec.draws().get(word);
         return range == null
                 ? null
-                : new Value.Int(range.from() + (long) (draws.nextDouble() * (range.to() - range.from() + 1)));
+                : new Value.Int(range.from() + (long) (draws.nextDouble() * (range.to() - range.from() + 1.0)));
     }
 
     boolean[] liars() {

@@ -28,16 +28,24 @@ final class Post {
     private final Network network;
     private final TransactionSpec protocol;
     private final Parties parties;
+    private final Marks marks;
     private final Reception reception;
     private final Map<String, Integer> kinds = new LinkedHashMap<>();
     private final RandomStream[] streams;
     private final int repetition;
 
-    Post(Network network, TransactionSpec protocol, Parties parties, RandomStream[] streams, Reception reception) {
+    Post(
+            Network network,
+            TransactionSpec protocol,
+            Parties parties,
+            RandomStream[] streams,
+            Marks marks,
+            Reception reception) {
         this.network = network;
         this.protocol = protocol;
         this.parties = parties;
         this.streams = streams;
+        this.marks = marks;
         this.reception = reception;
         for (MessageModel message : protocol.model().messages()) {
             kinds.put(
@@ -45,7 +53,7 @@ final class Post {
                     network.messageKind(message.name(), (to, from, hash, size, letter) -> deliver(letter)));
         }
         this.repetition = network.kernel().eventType("a liar repeats itself", (node, source, a, b, c, letter) -> {
-            if (letter instanceof Letter again) {
+            if (letter instanceof Letter again && network.isAwake(node)) {
                 transmit(again);
             }
         });
@@ -77,6 +85,7 @@ final class Post {
         List<Member> to = from.session.of(send.to());
         MessageModel message = protocol.message(send.message().name());
         if (to.isEmpty() || message == null) {
+            marks.sends(from.session, send.message().name());
             return;
         }
         Letter letter = new Letter(from, to, message, send.body());
@@ -115,6 +124,7 @@ final class Post {
     }
 
     private void transmit(Letter letter) {
+        marks.sends(letter.from().session, letter.message().name());
         network.send(
                 letter.from().node,
                 letter.to().get(0).node,

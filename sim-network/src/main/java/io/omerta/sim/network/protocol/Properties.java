@@ -19,7 +19,7 @@ import java.util.Locale;
  */
 final class Properties {
     /** An invariant, after every step that touches what it looks at. */
-    private record Always(PropertyModel model, DeclaredProperties steps) {}
+    private record Always(PropertySpec property, DeclaredProperties steps) {}
 
     /** What must hold once some time of a session has passed, and ever after. */
     private static final class Eventually {
@@ -53,7 +53,7 @@ final class Properties {
             } else {
                 TransactionSpec alone =
                         transaction.withProperties(List.of(property.model().name()));
-                always.add(new Always(property.model(), new DeclaredProperties(List.of(alone), hasher, verifier, 1)));
+                always.add(new Always(property, new DeclaredProperties(List.of(alone), hasher, verifier, 1)));
             }
         }
     }
@@ -78,6 +78,28 @@ final class Properties {
         passed(session, step.timeNanos(), false);
     }
 
+    /**
+     * Machines have taken up a session, or one has anew: an invariant may be false though no step has touched it. That it is true
+     * here is no check, so that one that nothing ever touches is not said to have held.
+     */
+    void begun(Session session, long nowNanos) {
+        for (Always each : always) {
+            if (!holds(each.property(), session)) {
+                each.steps()
+                        .findings()
+                        .expect(
+                                false,
+                                nowNanos,
+                                () -> each.property().model().name() + " as machines take up session "
+                                        + session.number);
+            }
+        }
+    }
+
+    private boolean holds(PropertySpec property, Session session) {
+        return property.evaluate(session.honest(lies), hasher, verifier) instanceof PropertySpec.Verdict.Holds;
+    }
+
     private void fault(SessionStep step, Fault fault) {
         if (faults++ == 0) {
             firstFault = at(step.timeNanos()) + step + ": " + fault;
@@ -91,11 +113,9 @@ final class Properties {
      */
     void passed(Session session, long nowNanos, boolean isLast) {
         for (Eventually each : eventually) {
-            if (isLast || nowNanos - session.begunNanos >= each.property.deadlineMillis() * 1_000_000) {
+            if (isLast || nowNanos - session.begunNanos > each.property.deadlineMillis() * 1_000_000) {
                 each.checked++;
-                if (!(each.property.evaluate(session.honest(lies), hasher, verifier)
-                                instanceof PropertySpec.Verdict.Holds)
-                        && each.violations++ == 0) {
+                if (!holds(each.property, session) && each.violations++ == 0) {
                     each.first = at(nowNanos) + "session " + session.number;
                 }
             }
@@ -110,7 +130,7 @@ final class Properties {
         List<Check> checks = new ArrayList<>();
         for (Always each : always) {
             var findings = each.steps().findings();
-            checks.add(check(each.model(), findings.checked(), findings.violations(), findings.first()));
+            checks.add(check(each.property().model(), findings.checked(), findings.violations(), findings.first()));
         }
         for (Eventually each : eventually) {
             checks.add(check(each.property.model(), each.checked, each.violations, each.first));

@@ -80,9 +80,14 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
         SimulatedIdentities identities =
                 new SimulatedIdentities(context.streams().seed());
         this.parties = new Parties(spec, network, context.streams(), identities, hasher);
-        this.post = new Post(
-                network, protocol, parties, context.streams().streams("protocol.lies", network.nodes()), this::receive);
         this.marks = new Marks(spec.counts());
+        this.post = new Post(
+                network,
+                protocol,
+                parties,
+                context.streams().streams("protocol.lies", network.nodes()),
+                marks,
+                this::receive);
         this.transitions = new TransitionCounts(List.of(protocol));
         this.properties = new Properties(protocol, hasher, identities.verifier(), parties.liars());
         this.secrets = context.streams().streams("protocol.secrets", network.nodes());
@@ -123,7 +128,7 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
         }
         for (long deadline : properties.deadlinesNanos()) {
             kernel.scheduleControl(
-                    kernel.now() + deadline,
+                    kernel.now() + deadline + 1, // what happens at the deadline is in time
                     "a deadline of a session",
                     () -> properties.passed(session, kernel.now(), false));
         }
@@ -191,11 +196,14 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
             member.hasStarted = true;
             member.sinceNanos = kernel.now();
             step(member, new MachineInput.Start());
+            if (kernel.now() > member.session.begunNanos || member.session.haveAllStarted()) {
+                properties.begun(member.session, kernel.now());
+            }
         }
     }
 
     private void expire(@Nullable Member member, int timer) {
-        if (member != null && member.disarm(timer) >= 0) {
+        if (member != null && member.fires(timer)) {
             step(member, new MachineInput.Expired(timer));
         }
     }
@@ -226,7 +234,6 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
 
     private void carryOut(Member member, MachineEffect effect) {
         if (effect instanceof MachineEffect.Send send) {
-            marks.sends(send.message().name());
             post.send(member, send);
         } else if (effect instanceof MachineEffect.ArmTimer arm) {
             stop(member, arm.timer());
@@ -243,18 +250,17 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
 
     private void stop(Member member, int timer) {
         long handle = member.disarm(timer);
-        if (handle >= 0) {
-            network.cancelTimer(handle);
+        if (handle >= 0 && !network.cancelTimer(handle)) {
+            member.overtake(timer);
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // all machines of one actor share its states
     private void see(Member member, Configuration before, MachineInput input, Outcome outcome) {
         long now = kernel.now();
-        if (before.state() != outcome.next().state()) {
-            marks.leaves(member, before.state().name(), now);
-            member.sinceNanos = now;
-            marks.arrives(member, now);
+        for (MachineEffect effect : outcome.effects()) {
+            if (effect instanceof MachineEffect.Moved moved) {
+                marks.moves(member, moved, now);
+            }
         }
         transitions.count(outcome);
         if (!listeners.isEmpty()) {
@@ -286,8 +292,12 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
 
     @Override
     public void onCrash(int node, boolean durableStateLost) {
-        if (durableStateLost) {
-            atNode.get(node).forEach(Member::forget);
+        for (Member member : atNode.get(node)) {
+            member.crash();
+            if (durableStateLost) {
+                marks.leaves(member, member.configuration.state().name(), kernel.now());
+                member.forget();
+            }
         }
     }
 

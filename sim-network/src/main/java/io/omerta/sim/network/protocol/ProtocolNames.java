@@ -49,6 +49,16 @@ final class ProtocolNames {
                 }
             }
         }
+        int nodes = fields.reading().names().nodes();
+        long drawn = seats.values().stream()
+                .mapToLong(each -> each instanceof Seats.Drawn of ? of.count() : 0)
+                .sum();
+        if (nodes >= 0 && drawn > nodes) {
+            fields.problem(
+                    key,
+                    "a session needs " + drawn + " nodes for its roles; there are " + nodes,
+                    "take more nodes, or smaller numbers in workload.roles");
+        }
         return seats;
     }
 

@@ -53,6 +53,13 @@ public final class ProtocolSchema implements WorkloadKinds {
                             return text;
                         }
                         SchemaNode.Bound<Long> nanos = DURATION.read(node, reading);
+                        if (nanos != null && nanos.value() > 0 && nanos.value() < 1_000_000) {
+                            reading.problem(
+                                    node.span(),
+                                    reading.label() + " is " + text + "; protocols count in whole milliseconds",
+                                    "give 1 ms or more, or 0 s");
+                            return null;
+                        }
                         return nanos == null ? null : Long.toString(nanos.value() / 1_000_000);
                     }))));
 
@@ -196,6 +203,7 @@ public final class ProtocolSchema implements WorkloadKinds {
         given(fields, COUNT)
                 .forEach((name, text) ->
                         names.reporting(fields, COUNT, () -> counts.add(Count.of(program.transaction(), name, text))));
+        names.reporting(fields, COUNT, () -> Marks.requireDistinctMetrics(counts));
         return new ProtocolSpec(
                 program,
                 roles,

@@ -57,6 +57,10 @@ final class Session implements Cast {
         return byPeer.getOrDefault(peer, List.of());
     }
 
+    boolean haveAllStarted() {
+        return members.stream().allMatch(member -> member.hasStarted);
+    }
+
     boolean hasEnded() {
         for (Member member : members) {
             if (!member.configuration.state().terminal()) {
