@@ -53,7 +53,8 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
     }
 
     /**
-     * Nodes in no group reach and are reached by everyone; a node in two groups belongs to the first.
+     * Nodes in no group reach and are reached by everyone; a node in two groups belongs to the first, and a
+     * group that is drawn takes nodes that no earlier one holds.
      *
      * @param groups at least two sets of nodes
      * @param flapPeriod the partition alternates between closed and open with this period, closed for the first half of

@@ -92,8 +92,7 @@ public final class FaultInjector {
         Arrays.fill(groupOf, ActivePartition.NO_GROUP);
         BitSet taken = new BitSet();
         for (int group = 0; group < partition.groups().size(); group++) {
-            BitSet members = selection.select(partition.groups().get(group), stream, taken);
-            members.andNot(taken); // a node belongs to the first group that names it
+            BitSet members = selection.group(partition.groups().get(group), stream, taken);
             taken.or(members);
             int index = group;
             members.stream().forEach(node -> groupOf[node] = index);

@@ -204,6 +204,9 @@ public final class FaultSchema implements FaultKinds {
         }
         if (groups.stream().filter(NodeSelector.Others.class::isInstance).count() > 1) {
             fields.problem(GROUPS, "only one group can be the others", "");
+        } else if (groups.subList(0, groups.size() - 1).stream()
+                .anyMatch(group -> group instanceof NodeSelector.Others || group instanceof NodeSelector.All)) {
+            fields.problem(GROUPS, "no node is left for a group after others or all", "let that be the last group");
         }
     }
 }

@@ -6,6 +6,7 @@ import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.region.Region;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,14 +77,27 @@ public final class NodeSelection {
         } else if (selector instanceof NodeSelector.InGroup in) {
             selected.or(population.group(in.group()));
         } else if (selector instanceof NodeSelector.Fraction part) {
-            draw(part.of(nodes), stream, selected);
+            selected.or(draw(part.of(nodes), stream, new BitSet()));
         } else if (selector instanceof NodeSelector.Count count) {
-            draw(Math.min(nodes, count.count()), stream, selected);
+            selected.or(draw(count.count(), stream, new BitSet()));
         } else if (selector instanceof NodeSelector.Others) {
             selected.set(0, nodes);
             selected.andNot(taken);
         }
         return selected;
+    }
+
+    /** The next group of a partition: it holds none of the nodes of earlier groups, and is drawn from those that are left. */
+    BitSet group(NodeSelector selector, RandomStream stream, BitSet taken) {
+        if (selector instanceof NodeSelector.Fraction part) {
+            return draw(part.of(nodes()), stream, taken);
+        }
+        if (selector instanceof NodeSelector.Count count) {
+            return draw(count.count(), stream, taken);
+        }
+        BitSet members = select(selector, stream, taken);
+        members.andNot(taken);
+        return members;
     }
 
     /** Nobody lives in a region that does not exist, but a selection that names one is a mistake. */
@@ -95,14 +109,14 @@ public final class NodeSelection {
         return index;
     }
 
-    private void draw(int count, RandomStream stream, BitSet selected) {
+    private BitSet draw(int count, RandomStream stream, BitSet spared) {
         int[] order = new int[population.nodes()];
         for (int i = 0; i < order.length; i++) {
             order[i] = i;
         }
         stream.shuffle(order);
-        for (int i = 0; i < count; i++) {
-            selected.set(order[i]);
-        }
+        BitSet drawn = new BitSet(order.length);
+        Arrays.stream(order).filter(node -> !spared.get(node)).limit(count).forEach(drawn::set);
+        return drawn;
     }
 }

@@ -1,5 +1,7 @@
 package io.omerta.sim.network.fault;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 
 /** Names a set of nodes. Sets drawn at random come from a stream of the fault's own. */
@@ -31,7 +33,11 @@ public sealed interface NodeSelector {
 
         /** How many it is of so many. */
         public int of(int nodes) {
-            return (int) Math.floor(fraction * nodes + 0.5);
+            // In decimals, as it was written: in binary, 0.29 of 50 is just below 14.5.
+            return BigDecimal.valueOf(fraction)
+                    .multiply(BigDecimal.valueOf(nodes))
+                    .setScale(0, RoundingMode.HALF_UP)
+                    .intValue();
         }
     }
 

@@ -16,7 +16,9 @@ import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.study.TimelinePanel;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** What every replication says of its network, whatever its nodes do. */
 public final class NetworkFindings {
@@ -25,6 +27,21 @@ public final class NetworkFindings {
     private final NodesUp up;
     private final TrafficTimeline timeline =
             new TrafficTimeline(VirtualTime.MILLISECOND, TrafficTimeline.DEFAULT_INTERVALS);
+
+    private Totals warmUp = Totals.NONE;
+
+    /**
+     * Counts of all kinds of message together.
+     *
+     * @param dropped by reason
+     */
+    private record Totals(long sent, long copies, long bytes, List<Long> dropped) {
+        static final Totals NONE = new Totals(0, 0, 0, Collections.nCopies(DropReason.values().length, 0L));
+
+        double dropRate() {
+            return (double) dropped.stream().mapToLong(Long::longValue).sum() / (sent + copies);
+        }
+    }
 
     public NetworkFindings(Network network) {
         this.network = network;
@@ -36,22 +53,40 @@ public final class NetworkFindings {
     public void begin() {
         network.addObserver(delays);
         network.addObserver(timeline);
+        if (network.kernel().now() > 0) {
+            warmUp = observed();
+        }
     }
 
-    /** Single values of the replication so far. Counts are of the whole replication, delays of what was observed. */
+    /** What the network has counted since the warm-up. */
+    private Totals observed() {
+        return new Totals(
+                sum(Traffic::sent) - warmUp.sent(),
+                sum(Traffic::duplicated) - warmUp.copies(),
+                sum(Traffic::bytesSent) - warmUp.bytes(),
+                Arrays.stream(DropReason.values())
+                        .map(reason -> sum(traffic -> traffic.dropped(reason))
+                                - warmUp.dropped().get(reason.ordinal()))
+                        .toList());
+    }
+
+    private long sum(ToLongFunction<Traffic> count) {
+        return network.traffic().stream().mapToLong(count).sum();
+    }
+
+    /** Single values so far: of messages since the warm-up, of events since the beginning. A copy is dropped like any message. */
     public List<Observation> observations() {
-        Accounting books = network.accounting();
+        Totals totals = observed();
         EventKernel kernel = network.kernel();
         DelayDistribution all = delays.all();
-        long bytes = network.traffic().stream().mapToLong(Traffic::bytesSent).sum();
         return List.of(
-                new Observation("network.sent", "messages sent", "", books.sent()),
-                new Observation("network.bytes_sent", "data sent", "MB", bytes / 1e6),
+                new Observation("network.sent", "messages sent", "", totals.sent()),
+                new Observation("network.bytes_sent", "data sent", "MB", totals.bytes() / 1e6),
                 new Observation(
                         "network.drop_rate",
                         "messages dropped, of those sent",
                         "",
-                        books.sent() == 0 ? Double.NaN : (double) books.dropped() / books.sent()),
+                        totals.sent() == 0 ? Double.NaN : totals.dropRate()),
                 new Observation("network.delay_mean", "mean delay of a message", "ms", all.meanNanos() / 1e6),
                 new Observation(
                         "network.delay_p99",
@@ -112,14 +147,10 @@ public final class NetworkFindings {
     }
 
     private Panel drops() {
-        List<String> reasons = new ArrayList<>();
-        double[] counts = new double[DropReason.values().length];
-        for (DropReason reason : DropReason.values()) {
-            reasons.add(reason.label());
-            counts[reason.ordinal()] = network.traffic().stream()
-                    .mapToLong(traffic -> traffic.dropped(reason))
-                    .sum();
-        }
+        List<String> reasons =
+                Arrays.stream(DropReason.values()).map(DropReason::label).toList();
+        double[] counts =
+                observed().dropped().stream().mapToDouble(Long::doubleValue).toArray();
         return new CountPanel(
                 "drops",
                 "Messages dropped, by reason",

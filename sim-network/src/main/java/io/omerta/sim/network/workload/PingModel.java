@@ -1,6 +1,6 @@
 package io.omerta.sim.network.workload;
 
-import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.DropReason;
 import io.omerta.sim.network.MessageHandler;
 import io.omerta.sim.network.Network;
@@ -11,12 +11,17 @@ import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.stats.DelayHistogram;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Panel;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Plain messages from every node to random peers: what the network does to traffic that nothing repeats. */
+/**
+ * Plain messages from every node to random peers: what the network does to traffic that nothing repeats. One that is duplicated
+ * arrives with its first copy, and is dropped if both are.
+ */
 final class PingModel implements Workload, NodeLifecycle, MessageHandler {
-    private static final long DELAY_BOUND_NANOS = VirtualTime.HOUR;
+    private static final long DELAY_BOUND_NANOS = EventKernel.MAX_TIME_NANOS;
 
     private final WorkloadSpec.Ping spec;
     private final Network network;
@@ -28,6 +33,13 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
     private long sent;
     private long delivered;
     private long dropped;
+
+    /** Messages of which both copies are on their way (false), or one is and the other has arrived (true). */
+    private final Map<Sending, Boolean> twins = new LinkedHashMap<>();
+
+    private boolean wasCopied;
+
+    private record Sending(int from, int to, long atNanos) {}
 
     PingModel(WorkloadSpec.Ping spec, Network network, Overlay overlay, RandomStreams streams) {
         this.spec = spec;
@@ -63,14 +75,20 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
         network.startTimer(node, timer, nextGap(node), 0);
         if (peers.candidates(node) > 0) {
             sent++;
-            network.send(
-                    node,
-                    peers.one(node, streams[node]),
-                    ping,
-                    (int) spec.messageBytes(),
-                    network.kernel().now(),
-                    null);
+            int peer = peers.one(node, streams[node]);
+            long now = network.kernel().now();
+            wasCopied = false;
+            network.send(node, peer, ping, (int) spec.messageBytes(), now, null);
+            if (wasCopied) {
+                twins.put(new Sending(node, peer, now), false);
+            }
         }
+    }
+
+    @Override
+    public @Nullable Object copied(@Nullable Object body) {
+        wasCopied = true;
+        return body;
     }
 
     @Override
@@ -88,13 +106,22 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
 
     @Override
     public void onMessage(int to, int from, long sentAtNanos, int sizeBytes, @Nullable Object body) {
+        if (!twins.isEmpty()) {
+            Sending sending = new Sending(from, to, sentAtNanos);
+            if (twins.remove(sending, true)) {
+                return;
+            }
+            twins.replace(sending, true);
+        }
         delivered++;
         delays.add(network.kernel().now() - sentAtNanos);
     }
 
     @Override
     public void onDropped(int to, int from, long sentAtNanos, DropReason reason) {
-        dropped++;
+        if (twins.remove(new Sending(from, to, sentAtNanos)) == null) {
+            dropped++;
+        }
     }
 
     @Override

@@ -48,6 +48,11 @@ final class NodeSelectorTest {
     }
 
     @Test
+    void aHalfIsRoundedUpThoughItsBinaryFractionIsLess() {
+        assertEquals(15, new NodeSelector.Fraction(0.29).of(50));
+    }
+
+    @Test
     void aCountIsDrawnWithoutReplacementAndEndsAtAll() {
         NodePopulation ten = TestNetworks.fast(10);
         assertEquals(7, select(ten, new NodeSelector.Count(7), 1).cardinality());

@@ -55,6 +55,17 @@ final class PartitionTest {
     }
 
     @Test
+    void groupsThatAreDrawnTakeNodesThatNoEarlierOneHolds() {
+        NodeSelector half = new NodeSelector.Fraction(0.5);
+        for (NodeSelector second : List.of(half, new NodeSelector.Count(5))) {
+            TestNetwork network = network(10, partition(PartitionShape.SYMMETRIC, half, second));
+            for (String reached : reach(network, 10, FROM)) {
+                assertEquals(5, reached.replace("-", "").length(), reached);
+            }
+        }
+    }
+
+    @Test
     void theBridgeReachesAndIsReachedByAll() {
         TestNetwork network = network(3, partition(PartitionShape.BRIDGE, nodes(0), nodes(1), nodes(2)));
         assertEquals(List.of("0-2", "-12", "012"), reach(network, 3, FROM));

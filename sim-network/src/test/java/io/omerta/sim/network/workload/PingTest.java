@@ -111,6 +111,36 @@ final class PingTest {
     }
 
     @Test
+    void aMessageThatIsDuplicatedCountsOnce() {
+        Fault loss = new Fault.Loss(0, 5 * SECOND, nodes(0), 1, null);
+        Fault twice = new Fault.Duplicate(0, Fault.FOREVER, nodes(0), 1);
+        Fault damage = new Fault.Corrupt(5 * SECOND, 2 * SECOND, nodes(0), 1);
+
+        assertEquals(
+                0.5,
+                among(2, periodic())
+                        .faults(loss, twice)
+                        .runUntil(10 * SECOND - 1)
+                        .observed("ping.delivered"));
+        assertEquals(
+                0.3,
+                among(2, periodic())
+                        .faults(loss, twice, damage)
+                        .runUntil(10 * SECOND - 1)
+                        .observed("ping.delivered"));
+    }
+
+    @Test
+    void delaysOfHoursHaveQuantiles() {
+        long slow = 2 * VirtualTime.HOUR;
+        WorkloadRun run = among(2, every(VirtualTime.MINUTE, Targets.ANYONE, Arrivals.PERIODIC))
+                .faults(new Fault.Slow(0, Fault.FOREVER, nodes(0, 1), slow))
+                .runUntil(2 * slow);
+
+        assertEquals(slow / 1e6 + HOP_MILLIS, run.observed("ping.delay_p50"), 1);
+    }
+
+    @Test
     void aPathThatLosesEverythingHasNoDelay() {
         WorkloadRun run = among(2, periodic())
                 .faults(new Fault.Loss(0, Fault.FOREVER, nodes(0), 1, null))
