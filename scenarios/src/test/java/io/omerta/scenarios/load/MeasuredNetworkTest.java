@@ -9,6 +9,8 @@ import io.omerta.scenarios.model.NetworkModel;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.overlay.OverlaySpec;
 import io.omerta.sim.network.overlay.OverlaySpec.Link;
+import io.omerta.sim.network.region.NodePopulation;
+import io.omerta.sim.random.RandomStreams;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +43,8 @@ class MeasuredNetworkTest {
                 "c,b,a,host\n40,20,0,a\n61,0,20,b\n0,61,40,c\n",
                 "b,c,a\na,20,40,0\nb,0,61,20\nc,61,0,40\n",
                 "sep=;\nfrom;to;delay\na;b;20,0\na;c;40\nb;c;61\n",
+                ",from,to,ms\n1,a,b,20\n2,a,c,40\n3,b,c,61\n",
+                "from,to,probes,RTT (ms)\na,b,5,20\na,c,5,40\nb,c,5,61\n",
                 "Delay,Target,Source\n20,b,a\n40,c,a\n61,c,b\n"
             })
     void tablesOfDelaysAreReadAsPeopleSaveThem(String table) throws IOException {
@@ -51,6 +55,43 @@ class MeasuredNetworkTest {
                 List.of("a", "b", "c"),
                 ((NetworkModel.Listed) network.nodes())
                         .members().stream().map(node -> node.id()).toList());
+    }
+
+    /** The last has no names, and an open diagonal. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ",1,2,3\n1,0,20,40\n2,20,0,61\n3,40,61,0\n",
+                ",1,2,3\n1,,20,40\n2,20,,61\n3,40,61,\n",
+                "host,17,4,9\n17,,20,40\n4,20,,61\n9,40,61,\n",
+                ",20,40\n20,,61\n40,61,\n"
+            })
+    void numbersThatNameHostsAreNoDelays(String table) throws IOException {
+        assertEquals(
+                DELAYS,
+                load(table, "measured: round-trip").mesh().network().preset().meanDelayMillis());
+    }
+
+    @Test
+    void nodesThatAreSpreadOverHostsLoseAsTheirHostsDo() throws IOException {
+        Files.writeString(folder.resolve("hosts.csv"), "host,loss\nb,50 %\n");
+        var preset = load("a,b,2\n", "measured: one-way, hosts: hosts.csv")
+                .mesh()
+                .network()
+                .preset();
+
+        NodePopulation nodes = NodePopulation.of(preset, 40, new RandomStreams(1));
+
+        for (int node = 0; node < nodes.nodes(); node++) {
+            assertEquals(nodes.regionOf(node) == preset.regionIndex("b") ? 0.5 : 0, nodes.loss(node));
+        }
+    }
+
+    @Test
+    void aTableOfHostsThatSaysNothingOfThemIsRefused() throws IOException {
+        Files.writeString(folder.resolve("hosts.csv"), "host,up,down\nb,1 Mbit/s,2 Mbit/s\n");
+
+        assertTrue(messageOf("a,b,2\n", "measured: one-way, hosts: hosts.csv").contains("must name the columns"));
     }
 
     @Test

@@ -63,8 +63,31 @@ record DelayTable(List<String> hosts, double[] delays) {
     /** Whether the first row of a matrix has names. */
     private static boolean isNamed(Table table) {
         List<String> header = table.rows().get(0).fields();
-        return Double.isNaN(table.number(header.get(header.size() - 1)))
-                && Double.isNaN(table.number(header.get(Math.min(1, header.size() - 1))));
+        return isNumbered(table)
+                || Double.isNaN(table.number(header.get(header.size() - 1)))
+                        && Double.isNaN(table.number(header.get(Math.min(1, header.size() - 1))));
+    }
+
+    /**
+     * Whether the names are numbers: the first row and column are the same behind a corner that is no number. So are those of a
+     * symmetric matrix without names that leaves its diagonal open, but its delays do not count up.
+     */
+    private static boolean isNumbered(Table table) {
+        List<Table.Row> rows = table.rows();
+        List<String> header = rows.get(0).fields();
+        if (rows.size() < 3
+                || header.size() != rows.size()
+                || rows.get(1).fields().size() < 2) {
+            return false;
+        }
+        String corner = header.get(0);
+        boolean mayBeDiagonal =
+                Table.isMissing(corner) && Table.isMissing(rows.get(1).fields().get(1));
+        double first = table.number(header.get(1));
+        return Double.isNaN(table.number(corner))
+                && IntStream.range(1, rows.size())
+                        .allMatch(i -> header.get(i).equals(rows.get(i).fields().get(0))
+                                && (!mayBeDiagonal || first <= 1 && table.number(header.get(i)) == first + i - 1));
     }
 
     /** Whether the rows below a header are named as its columns are. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class HostTable {
     private static final int LONGEST_FILE = 64 << 20;
     private static final List<String> NAMES = List.of("host", "id", "name", "node");
-    private static final List<String> COLUMNS = List.of("host", "upload", "download", "loss");
+    private static final List<String> COLUMNS = List.of("upload", "download", "loss");
 
     /**
      * A host.
@@ -55,7 +55,7 @@ final class HostTable {
                         .map(field -> field.toLowerCase(Locale.ROOT))
                         .map(field -> NAMES.contains(field) ? "host" : field)
                         .toList();
-        if (!header.contains("host")) {
+        if (!header.contains("host") || COLUMNS.stream().noneMatch(header::contains)) {
             reading.problem(
                     span,
                     "hosts " + path + ": the first row must name the columns",

@@ -88,11 +88,21 @@ public final class NodePopulation {
         Categorical accessLaw = new Categorical(
                 preset.accessTypes().stream().map(AccessType::share).toList(),
                 "access type shares of preset '" + preset.name() + "'");
-        return new NodePopulation(
-                preset,
-                assign(regionLaw, preset.assignment(), nodes, streams.stream("population.region")),
-                assign(accessLaw, preset.assignment(), nodes, streams.stream("population.access")),
-                new NumberedIds(nodes));
+        int[] regions = assign(regionLaw, preset.assignment(), nodes, streams.stream("population.region"));
+        int[] accessTypes = hasAccessByRegion(preset)
+                ? regions
+                : assign(accessLaw, preset.assignment(), nodes, streams.stream("population.access"));
+        return new NodePopulation(preset, regions, accessTypes, new NumberedIds(nodes));
+    }
+
+    /** Whether each region has an access type of its name and share, as measured hosts have for their losses. */
+    private static boolean hasAccessByRegion(NetworkPreset preset) {
+        return preset.regions().stream()
+                .map(region -> Map.entry(region.key(), region.share()))
+                .toList()
+                .equals(preset.accessTypes().stream()
+                        .map(access -> Map.entry(access.key(), access.share()))
+                        .toList());
     }
 
     /**
