@@ -12,6 +12,7 @@ import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.TextSchema;
 import io.omerta.sim.schema.UnionSchema;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
@@ -216,7 +217,10 @@ final class AttackMovesSchema {
     }
 
     private static long at(Fields fields, int number) {
-        return seconds(fields.get(AT)) + (number - 1) * seconds(fields.get(EVERY));
+        return Duration.ofNanos(fields.get(EVERY))
+                .multipliedBy(number - 1)
+                .plusNanos(fields.get(AT))
+                .toSeconds();
     }
 
     private static String numbered(String text, int number) {
@@ -247,7 +251,9 @@ final class AttackMovesSchema {
                 fields.get(AMOUNT),
                 seconds(fields.get(FOR)),
                 seconds(fields.get(STARTS_IN)) - seconds(fields.get(SIGNED_BEFORE)),
-                fields.get(WITNESSES),
+                fields.get(WITNESSES).stream()
+                        .map(witness -> numbered(witness, number))
+                        .toList(),
                 seconds(fields.get(ALONE_AFTER)),
                 fields.get(TOLD),
                 fields.get(COUNTERSIGNED));
@@ -266,6 +272,14 @@ final class AttackMovesSchema {
         if (listed == null || accounts == null) {
             return;
         }
+        TreeSet<String> names = new TreeSet<>();
+        joined(accounts).stream()
+                .filter(account -> !names.add(account.name()))
+                .findFirst()
+                .ifPresent(account -> fields.problem(
+                        ACCOUNTS,
+                        "two accounts are called \"" + account.name() + "\"",
+                        "rename one of them, or write \"{n}\" into a name that there are several of"));
         List<AttackSpec.Move> moves = joined(listed);
         TreeSet<String> labels = new TreeSet<>();
         for (AttackSpec.Move move : moves) {

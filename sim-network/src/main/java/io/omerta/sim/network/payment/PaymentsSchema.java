@@ -15,6 +15,7 @@ import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.ProbabilitySchema;
 import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.Range;
+import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.UnionSchema;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +23,18 @@ import java.util.concurrent.TimeUnit;
 
 /** Declares the payments workload. */
 public final class PaymentsSchema implements WorkloadKinds {
+    /** A time that means something else if it is 0, as a part of a second would become. */
+    private static final SchemaNode<Long> LENGTH = QuantitySchema.durationAtLeast(0)
+            .refine((nanos, node, reading) -> {
+                if (nanos > 0 && seconds(nanos) == 0) {
+                    reading.problem(
+                            node.span(),
+                            reading.label() + " is less than a second; payments count in whole seconds",
+                            "give 1 s or more, or 0 s");
+                }
+                return nanos;
+            });
+
     private static final Key<Long> DAYS = Key.withDefault(
             "days",
             new IntegerSchema(1, 3_650),
@@ -70,10 +83,7 @@ public final class PaymentsSchema implements WorkloadKinds {
             "Share of the peers, the last ones, that sleep and wake at any time instead.");
 
     private static final Key<Long> WITHIN = Key.withDefault(
-            "within",
-            QuantitySchema.durationAtLeast(0),
-            "30 s",
-            "After which all peers that are awake have heard what one of them has.");
+            "within", LENGTH, "30 s", "After which all peers that are awake have heard what one of them has.");
     private static final Key<Boolean> HELD_BACK = Key.withDefault(
             "held_back",
             new BooleanSchema(),
@@ -81,8 +91,8 @@ public final class PaymentsSchema implements WorkloadKinds {
             "Whether somebody delays news up to that as it suits an attack. Else each takes any time up to that.");
     private static final Key<Long> SPLIT_AT = Key.withDefault(
             "split_at", QuantitySchema.durationAtLeast(0), "0 s", "When the network divides into two halves.");
-    private static final Key<Long> SPLIT_FOR = Key.withDefault(
-            "split_for", QuantitySchema.durationAtLeast(0), "0 s", "For how long it is divided; 0 s if it never is.");
+    private static final Key<Long> SPLIT_FOR =
+            Key.withDefault("split_for", LENGTH, "0 s", "For how long it is divided; 0 s if it never is.");
     private static final Key<PaymentsSpec.News> NEWS = Key.withDefault(
             "news",
             ObjectSchema.of(

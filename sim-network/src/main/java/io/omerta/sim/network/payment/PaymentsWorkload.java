@@ -63,6 +63,10 @@ public final class PaymentsWorkload implements ReplicationModel {
 
     private final Map<Integer, Hash> lastLock = new LinkedHashMap<>();
     private final RandomStream purchases;
+
+    /** When the latest purchase of each peer was due. What is due while it sleeps, it buys when it wakes. */
+    private final long[] dueSeconds;
+
     private final long endSeconds;
     private final int heardType;
     private final int awakeType;
@@ -99,6 +103,7 @@ public final class PaymentsWorkload implements ReplicationModel {
         this.attack = new AttackStatements(moves, 0, names, society.peers());
         this.findings = new PaymentFindings(spec, society, names);
         this.purchases = streams.stream("payments.purchases");
+        this.dueSeconds = new long[ids.size()];
         this.heardType = kernel.eventType("payments: heard", this::heard);
         this.awakeType = kernel.eventType("payments: wakes or sleeps", this::awakeChanges);
         this.moveType = kernel.eventType("payments: attacker states", this::moves);
@@ -288,8 +293,8 @@ public final class PaymentsWorkload implements ReplicationModel {
     private void schedulePurchase(int peer, long after) {
         double perDay = spec.purchases().perDay();
         if (perDay > 0) {
-            long wait = 1 + (long) (purchases.nextExponential() * DAY / perDay);
-            long time = awake.up(peer, after + wait, 1);
+            dueSeconds[peer] += 1 + (long) (purchases.nextExponential() * DAY / perDay);
+            long time = awake.up(peer, Math.max(dueSeconds[peer], after + 1), 1);
             if (time < spec.days() * DAY) {
                 at(time, purchaseType, peer, 0, 0);
             }

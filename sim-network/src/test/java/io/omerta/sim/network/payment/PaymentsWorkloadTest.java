@@ -71,6 +71,21 @@ final class PaymentsWorkloadTest {
         assertTrue(sold > 10, "only " + sold + " attacks came to a sale");
     }
 
+    /** 5 peers, 100 days, 6 a day: Poisson of mean 3000 and standard deviation 55; each purchase loses a credit. */
+    @Test
+    void peersThatSleepBuyAsMuchADayAsOthers() {
+        PaymentsSpec sleepy = new PaymentsSpec(
+                100,
+                new PaymentsSpec.Peers(0, 60 * CREDIT, 4, 0, 10_000 * CREDIT, false, new PaymentsSpec.Naps(8, 0, 0)),
+                new PaymentsSpec.News(30, false, 0, 0),
+                new PaymentsSpec.Purchases(6, 1, 1),
+                NOBODY,
+                10_000,
+                Set.of());
+
+        assertEquals(3000, run(sleepy, 1).get("payments.taken"), 5 * 55);
+    }
+
     @Test
     void honestPeersBuyFromEachOtherAndArePaidInFull() {
         PaymentsSpec honest = new PaymentsSpec(
