@@ -33,12 +33,14 @@ workload:
   news: {within: 29 min, held_back: true}
   attack:
     accounts:
-      - {name: ring-1, money: 10 cr, dealt: 10 cr}
-      - {name: "ring-1{n}", times: 99, money: 10 cr}
+      - {name: known, money: 10 cr, dealt: 10 cr}
+      - {name: "friend-{n}", times: 99, money: 10 cr}
     moves:
-      - {type: lock, at: 1 h, times: 100, every: 10 min, lock: "sale-{n}", by: "ring-{n}", to: [node_0], amount: 10 cr, told: [node_0]}
-      - {type: lock, at: 1 h, times: 100, every: 10 min, lock: "rival-{n}", by: "ring-{n}", to: [mule], amount: 10 cr, told: [node_1]}
+      - {type: lock, at: 1 h, lock: sale, by: known, to: [node_0], amount: 10 cr, told: [node_0]}
+      - {type: lock, at: 1 h, lock: rival, by: known, to: [mule], amount: 10 cr, told: [node_1]}
+      - {type: lock, at: 70 min, times: 99, every: 10 min, lock: "sale-{n}", by: "friend-{n}", to: [node_0], amount: 10 cr, told: [node_0]}
+      - {type: lock, at: 70 min, times: 99, every: 10 min, lock: "rival-{n}", by: "friend-{n}", to: [mule], amount: 10 cr, told: [node_1]}
 variants:
   - {name: all-rules}
   - name: friends-of-friends
-    set: {workload.attack.accounts: [{name: "ring-{n}", times: 100, money: 10 cr, dealt: 10 cr}]}
+    set: {"workload.attack.accounts[1].dealt": 10 cr}

@@ -22,7 +22,15 @@ variants:
       faults: [{type: loss, at: 100 s, duration: 10 min, nodes: all, probability: 0.25}]
   - name: partition
     set:
-      faults: [{type: partition, at: 110 s, duration: 3 min, groups: [{count: 20}, others]}]
+      # Consumer and provider are on one side: else there is no first lock.
+      faults:
+        - type: partition
+          at: 110 s
+          duration: 3 min
+          groups:
+            - [node_0, node_1, node_2, node_3, node_4, node_5, node_6, node_7, node_8, node_9,
+               node_10, node_11, node_12, node_13, node_14, node_15, node_16, node_17, node_18, node_19]
+            - others
   - name: taciturn
     set:
       workload.faulty:
