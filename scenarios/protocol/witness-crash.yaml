@@ -3,12 +3,12 @@ schema_version: 2
 name: witness-crash
 title: A witness is gone when a lock is made
 description: |
-  The consumer's first lock appoints five witnesses, who have to sign its next one. One or two of them are gone by then. Four signatures
-  are enough: with one witness gone the next lock is made at once. With two gone it is signed when they are back, too late to be used,
-  and its provider closes it for nothing.
+  The consumer's first lock appoints five witnesses, here all other nodes, who have to sign its next one. One or two of them are gone by
+  then. Four signatures are enough: with one witness gone the next lock is made at once. With two gone it is signed when they are back,
+  too late to be used, and its provider closes it for nothing.
 replications: 5
 duration: 30 min
-network: {preset: omerta, nodes: 7, loss: off, overlay: {type: complete}}
+network: {preset: omerta, nodes: 6, loss: off, overlay: {type: complete}}
 workload:
   type: sessions
   roles: {consumers: [node_0], providers: [node_1]}

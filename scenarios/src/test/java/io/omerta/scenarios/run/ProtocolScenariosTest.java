@@ -83,7 +83,7 @@ class ProtocolScenariosTest {
 
     @Test
     void gossipProvesADoubleLockToEverybodyAndWithoutItNobodyLearns() {
-        RunOutcome outcome = run("double-lock-proved", "replications=3");
+        RunOutcome outcome = run("double-lock-proved", "replications=1");
         assertEquals(List.of(), violated(outcome));
     }
 

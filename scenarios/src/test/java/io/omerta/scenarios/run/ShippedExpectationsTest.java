@@ -1,0 +1,49 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.RunResult;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Scenarios that take seconds, with all their replications: what holds for the first seed may not hold as it is shipped. */
+@Execution(ExecutionMode.CONCURRENT)
+class ShippedExpectationsTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "models/churn",
+                "models/gossipsub",
+                "models/kademlia",
+                "models/selfish-mining",
+                "models/swim",
+                "protocol/balance-propagation",
+                "protocol/double-lock",
+                "protocol/double-lock-proved",
+                "protocol/first-second",
+                "protocol/happy-path",
+                "protocol/insufficient-balance",
+                "protocol/partition-during-consensus",
+                "protocol/restart-from-journal",
+                "protocol/slow-network",
+                "protocol/witness-crash"
+            })
+    void holdsWithoutAWarning(String name) {
+        RunResult result = Runs.run(ScenarioLoader.load(Path.of(name + ".yaml"), List.of()))
+                .result();
+        assertFalse(result.verdicts().isEmpty());
+        assertEquals(
+                List.of(),
+                result.verdicts().stream()
+                        .filter(verdict -> verdict.outcome() != Outcome.HELD)
+                        .toList());
+        assertEquals(List.of(), Warnings.in(result));
+    }
+}
