@@ -44,13 +44,15 @@ class EarlyEndsTest {
 
     @Test
     void paymentsThatNobodyAuditedAreNotSaidToHold() {
-        String text = MESH + "workload: {type: payments, days: 1}\n";
+        String text = MESH + "workload: {type: payments, days: 1, purchases: {per_day: 1}}\n";
         RunOutcome cut = Runs.run(Runs.scenario(text, "duration=3 d"));
         Map<String, Outcome> verdicts = cut.result().verdicts().stream()
                 .collect(Collectors.toMap(verdict -> verdict.id(), verdict -> verdict.outcome()));
         assertEquals(Outcome.INCONCLUSIVE, verdicts.get("one-word"));
         assertEquals(Outcome.INCONCLUSIVE, verdicts.get("relied-is-paid"));
         assertEquals(Double.NaN, Runs.metrics(cut).get("payments.unpaid"));
+        assertEquals(
+                Outcome.INCONCLUSIVE, run(text, "workload.purchases.per_day=0").outcome());
         assertEquals(0, Runs.metricsOfHeld(text).get("payments.unpaid"));
     }
 

@@ -92,15 +92,10 @@ final class NewsTimes {
 
     /** When a peer hears what somebody knows who may be in the other half of the network. */
     private long healed(long heard, int carrier, int peer, long delay) {
-        boolean apart = news.splitSeconds() > 0 && isLeft(carrier) != isLeft(peer);
         long healed = news.splitAtSeconds() + news.splitSeconds();
-        return apart && heard >= news.splitAtSeconds() && heard < healed
+        return news.separates(carrier, peer, peers, heard)
                 ? awake.up(peer, healed, news.withinSeconds()) + delay
                 : heard;
-    }
-
-    private boolean isLeft(int peer) {
-        return peer < peers / 2;
     }
 
     /** How long after the first somebody else is told. */

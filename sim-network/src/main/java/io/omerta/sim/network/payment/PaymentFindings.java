@@ -201,7 +201,14 @@ final class PaymentFindings {
                                 "what a provider could rely on is paid to it in the books of everybody",
                                 reliedUnpaid == 0,
                                 reliedUnpaid / MICROS + " cr unpaid"))
-                .map(check -> audited ? check : check.idle("the run ended before the books were audited"))
+                .map(this::unlessIdle)
                 .toList();
+    }
+
+    private Check unlessIdle(Check check) {
+        if (!audited) {
+            return check.idle("the run ended before the books were audited");
+        }
+        return society.locks().isEmpty() ? check.idle("no lock was shown") : check;
     }
 }

@@ -110,7 +110,14 @@ public record PaymentsSpec(
      * @param splitAtSeconds when the network divides into two halves
      * @param splitSeconds for how long; 0 if it does not
      */
-    public record News(long withinSeconds, boolean heldBack, long splitAtSeconds, long splitSeconds) {}
+    public record News(long withinSeconds, boolean heldBack, long splitAtSeconds, long splitSeconds) {
+        /** Whether two of so many peers cannot reach each other at a time. */
+        boolean separates(int one, int other, int peers, long seconds) {
+            return (one < peers / 2) != (other < peers / 2)
+                    && seconds >= splitAtSeconds
+                    && seconds < splitAtSeconds + splitSeconds;
+        }
+    }
 
     /**
      * Purchases of honest peers.

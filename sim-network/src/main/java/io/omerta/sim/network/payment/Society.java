@@ -146,8 +146,7 @@ final class Society {
         Map<PeerId, Boolean> said = new LinkedHashMap<>();
         for (int number : acquaintances.get(asking.number())) {
             PaymentPeer other = peers.get(number);
-            if (awake.meet(asking.number(), number, seconds, patience)
-                    && !other.id().equals(lock.provider())) {
+            if (meet(asking.number(), number, seconds, patience) && !other.id().equals(lock.provider())) {
                 Books theirs = other.books(seconds);
                 Map<Hash, Word> heard = new TreeMap<>();
                 related.forEach(each -> theirs.word(each.id()).ifPresent(word -> heard.put(each.id(), word)));
@@ -194,7 +193,8 @@ final class Society {
                             : asking.books(seconds).hasRival(lock.id()) ? null : new Word(0, 0);
                     asking.inquiry().hear(member, lock.id(), lie, true);
                 }
-            } else if (awake.isAwake(number, seconds)) {
+            } else if (awake.isAwake(number, seconds)
+                    && !spec.news().separates(asking.number(), number, peers.size(), seconds)) {
                 PaymentPeer other = peers.get(number);
                 Books theirs = other.books(seconds);
                 for (MoneyLock lock : open) {
@@ -227,5 +227,14 @@ final class Society {
             }
         }
         return related;
+    }
+
+    /** Whether two can talk within some time: both are awake, and no division of the network is between them. */
+    boolean meet(int one, int other, long seconds, long patience) {
+        PaymentsSpec.News news = spec.news();
+        long from = news.separates(one, other, peers.size(), seconds)
+                ? news.splitAtSeconds() + news.splitSeconds()
+                : seconds;
+        return from <= seconds + patience && awake.meet(one, other, from, seconds + patience - from);
     }
 }
