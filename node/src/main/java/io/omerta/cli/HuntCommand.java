@@ -23,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.CRC32;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,6 +65,9 @@ final class HuntCommand implements Callable<Integer> {
     @Mixin
     private FoundFile foundFile = new FoundFile();
 
+    /** Whether a scenario or variant was given up before any run of it had a result. */
+    private boolean undecided;
+
     HuntCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -81,7 +85,8 @@ final class HuntCommand implements Callable<Integer> {
                     ? hunt(scenario, token, progress, tries)
                     : huntEach(scenario, token, progress, tries);
             terminal.err().println("every run that was tried: " + tries.file());
-            return (token.isCancelled() ? CliExit.INTERRUPTED : found ? CliExit.VIOLATED : CliExit.HELD).code();
+            CliExit nothing = undecided ? CliExit.INCONCLUSIVE : CliExit.HELD;
+            return (token.isCancelled() ? CliExit.INTERRUPTED : found ? CliExit.VIOLATED : nothing).code();
         }
     }
 
@@ -118,15 +123,23 @@ final class HuntCommand implements Callable<Integer> {
             String variant, Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries) {
         long sinceNanos = ProcessorTime.nanos();
         Budget budget = new Budget(runs, time.toNanos(), ProcessorTime::nanos, token);
+        AtomicBoolean judged = new AtomicBoolean();
         Hunt.Result result = Hunt.run(
                 scenario,
                 scenarioOptions.directory(),
                 new TreeSet<>(known),
                 new Trials(budget),
                 (draft, trial, covered) -> {
+                    judged.set(true);
                     tries.add(variant, draft, trial);
                     progress.update(() -> budget.runs() + " runs, came by " + covered + " things");
                 });
+        if (!judged.get() && !token.isCancelled()) {
+            undecided = true;
+            progress.println((variant.isEmpty() ? scenario.name() : variant)
+                    + ": inconclusive, since not even the run without an adversary came to a result; give a larger --budget,"
+                    + " or see what \"omerta run\" says");
+        }
         return new Prey(result, budget.runs(), ProcessorTime.nanos() - sinceNanos);
     }
 
@@ -145,6 +158,9 @@ final class HuntCommand implements Callable<Integer> {
             throws IOException {
         Prey prey = look("", scenario, token, progress, tries);
         Failing failing = prey.result().failing();
+        if (undecided) {
+            return false;
+        }
         if (failing == null) {
             terminal.out()
                     .println(scenario.name() + ": nothing was violated in " + prey.runs() + " runs, which came by "

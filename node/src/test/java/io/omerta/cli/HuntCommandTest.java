@@ -52,6 +52,27 @@ class HuntCommandTest {
     }
 
     @Test
+    void aHuntThatHasSeenNoRunEndIsInconclusive() {
+        String endless = SmallScenario.expecting("- {metric: gossip.t90, over: every, at_most: 999999999}");
+        assertEquals(
+                2,
+                run(
+                        "hunt",
+                        endless,
+                        "--budget",
+                        "1s",
+                        "--set",
+                        "workload.messages=1000000",
+                        "--set",
+                        "duration=100 d",
+                        "--to",
+                        "{}/found.yaml"),
+                transcript.err());
+        assertFalse(transcript.out().contains("nothing was violated"), transcript.out());
+        assertTrue(transcript.err().contains("give a larger --budget"), transcript.err());
+    }
+
+    @Test
     void aHuntThatFindsNothingSaysHowMuchItLookedAt() {
         String unfailing = SmallScenario.expecting("- {metric: gossip.t90, over: every, at_most: 999999999}");
         assertEquals(0, run("hunt", unfailing, "--runs", "4", "--to", "{}/found.yaml"), transcript.err());

@@ -3,11 +3,15 @@ package io.omerta.scenarios.run;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.network.fault.NodeSelection;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.payment.PaymentsSpec;
+import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,12 +67,21 @@ public final class IdleSettings {
         }
     }
 
-    /** Of a fraction that is rounded to no node; one of 0 is meant so. */
+    /** Of a fraction that is rounded to no node, though one of 0 is meant so, and of a place where nobody is. */
     static void addIfNobody(String key, NodeSelector selector, Scenario scenario, List<String> idle) {
         int nodes = scenario.mesh().network().nodes().count();
         if (selector instanceof NodeSelector.Fraction part && part.fraction() > 0 && part.of(nodes) == 0) {
             idle.add(key + " has no node: its fraction of " + nodes
                     + " is less than half a node; give {count: 1} or more nodes");
+        } else if (selector instanceof NodeSelector.InRegion || selector instanceof NodeSelector.WithAccess) {
+            RandomStreams streams = new RandomStreams(scenario.seed());
+            NodePopulation population = MeshNetwork.population(scenario.mesh().network(), streams);
+            if (new NodeSelection(population)
+                    .select(selector, streams.stream("idle"), new BitSet())
+                    .isEmpty()) {
+                idle.add(key + " has no node in the first replication: none of the " + nodes
+                        + " has that region or connection");
+            }
         }
     }
 

@@ -29,18 +29,22 @@ public final class MeshNetwork {
      * @param luck draws what becomes of messages
      */
     public static Network build(NetworkModel model, EventKernel kernel, RandomStreams places, RandomStreams luck) {
-        NetworkPreset preset = model.preset();
-        NodePopulation all = model.nodes() instanceof NetworkModel.Listed listed
-                ? NodePopulation.of(preset, listed.members())
-                : NodePopulation.of(preset, model.nodes().count(), places);
-        NodePopulation population = NodeSelection.grouped(all, model.groups(), places);
         NetworkOptions options = new NetworkOptions(
                 model.contention(),
                 model.loss(),
                 NetworkOptions.DEFAULT.queueLimitNanos(),
                 NetworkOptions.DEFAULT.heldLimit(),
                 model.paths());
-        return new Network(kernel, population, PropagationDelays.of(preset), options, luck);
+        return new Network(kernel, population(model, places), PropagationDelays.of(model.preset()), options, luck);
+    }
+
+    /** Who is where. */
+    static NodePopulation population(NetworkModel model, RandomStreams places) {
+        NetworkPreset preset = model.preset();
+        NodePopulation all = model.nodes() instanceof NetworkModel.Listed listed
+                ? NodePopulation.of(preset, listed.members())
+                : NodePopulation.of(preset, model.nodes().count(), places);
+        return NodeSelection.grouped(all, model.groups(), places);
     }
 
     /** Schedules what goes wrong; what is given back counts it. */

@@ -68,6 +68,7 @@ final class SensitivityReport {
 
     private List<String> notes(boolean complete) {
         List<String> notes = new ArrayList<>(scenario.report().notes());
+        notes.addAll(Warnings.ofSwept(scenario));
         // Every point of a design sets every key.
         notes.addAll(IdleSettings.of(sweep.points().get(0).scenario()));
         runs.stream()

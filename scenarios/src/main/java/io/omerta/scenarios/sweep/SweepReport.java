@@ -59,7 +59,8 @@ public final class SweepReport {
                         ? new SweepCharts(sweep, points)
                                 .of(report.known(metrics).values())
                         : List.of(),
-                Stream.concat(scenario.report().notes().stream(), report.warnings().stream())
+                Stream.of(scenario.report().notes(), Warnings.ofSwept(scenario), report.warnings())
+                        .flatMap(List::stream)
                         .toList(),
                 new Highlights(scenario.report().lead(), List.of()));
     }

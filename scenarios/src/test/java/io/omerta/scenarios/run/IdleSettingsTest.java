@@ -146,12 +146,30 @@ class IdleSettingsTest {
     }
 
     @Test
+    void aRegionInWhichNobodyIs() {
+        String members =
+                "network={preset: omerta, nodes: [{id: a, region: europe, connection: cable}, {id: b, region: europe, connection: cable}]}";
+        String crash = "faults=[{type: crash, at: 0 s, nodes: {region: R}}]";
+        assertEquals(
+                List.of(
+                        "Warning: faults[0] has no node in the first replication: none of the 2 has that region or connection"),
+                IdleSettings.of(Runs.scenario(Runs.GOSSIP, members, "workload.fanout=1", crash.replace("R", "asia"))));
+        assertEquals(
+                List.of(),
+                IdleSettings.of(
+                        Runs.scenario(Runs.GOSSIP, members, "workload.fanout=1", crash.replace("R", "europe"))));
+    }
+
+    @Test
     void variantsAreNamedUnlessAllHaveIt() {
         Scenario compared = Runs.scenario(
                 SESSIONS + "variants: [{name: old, set: {}}, {name: new, set: {workload.version: 2}}]\n",
                 "workload.metered.dealt=1 cr");
         String warning = "workload.metered.dealt has no effect: only version 2 of the protocol (\"version: 2\") has it";
         assertEquals(List.of("Warning: in old, " + warning), IdleSettings.of(compared));
+        assertEquals(
+                List.of("Warning: a sweep leaves out the variants; take one of them with --variant"),
+                Warnings.ofSwept(compared));
     }
 
     @Test

@@ -124,6 +124,15 @@ class WorkloadsUnderFaultsTest {
         assertEquals(plain.of("kademlia.requests"), doubled.of("kademlia.requests"), 1e-9);
     }
 
+    /** Every node hears once what is new to it, and all other copies tell it nothing. */
+    @Test
+    void copiesOfRumoursCountAsPushes() {
+        Seen seen = run(
+                "{type: gossip, messages: 1, fanout: 10}",
+                "faults=[{type: duplicate, at: 0 s, nodes: all, probability: 1}]");
+        assertEquals(1 - 39 / (2.0 * 40 * 10), seen.of("gossip.redundancy"), 1e-9);
+    }
+
     @Test
     void theHubOfAStarPassesBlocksOn() {
         assertEquals(0, run("{type: mining, blocks: 200}", STAR).of("mining.stale"), 0.02);

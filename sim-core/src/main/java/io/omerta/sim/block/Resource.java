@@ -47,6 +47,10 @@ public final class Resource implements Block {
 
     /** Whether the visitor has its units; if not, it waits. */
     boolean take(Visitor visitor, int wanted) {
+        if (wanted < 0) {
+            throw new IllegalArgumentException(
+                    wanted + " units of " + name + " are asked for, which is less than none");
+        }
         if (wanted > units) {
             throw new IllegalArgumentException(
                     wanted + " units of " + name + " are asked for, but there are only " + units);

@@ -209,7 +209,8 @@ final class GossipModel implements Workload, NodeLifecycle {
     @Override
     public List<Observation> observations() {
         List<Observation> all = new ArrayList<>(new GossipStatistics(rumours, network.nodes())
-                .observations(spec.fanout(), pushes, redundant, completedAtNanos));
+                .observations(
+                        spec.fanout(), pushes, network.traffic().get(push).duplicated(), redundant, completedAtNanos));
         all.add(1, audience.coverage("gossip.coverage_on", (rumour, node) -> rumours.has(node, rumour)));
         return all;
     }

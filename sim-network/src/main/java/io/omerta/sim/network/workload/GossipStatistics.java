@@ -16,7 +16,8 @@ final class GossipStatistics {
         this.nodes = nodes;
     }
 
-    List<Observation> observations(int fanout, long pushes, long redundant, long completedAtNanos) {
+    /** @param copies of pushes, which the network made */
+    List<Observation> observations(int fanout, long pushes, long copies, long redundant, long completedAtNanos) {
         Tally coverage = new Tally();
         for (int rumour = 0; rumour < rumours.started(); rumour++) {
             coverage.add((double) rumours.reached(rumour) / nodes);
@@ -38,7 +39,7 @@ final class GossipStatistics {
                         "gossip.redundancy",
                         "pushes that told nothing new",
                         "",
-                        pushes == 0 ? Double.NaN : (double) redundant / pushes),
+                        pushes == 0 ? Double.NaN : (double) redundant / (pushes + copies)),
                 new Observation(
                         "gossip.last_completion",
                         "virtual time when the last rumour was complete",
