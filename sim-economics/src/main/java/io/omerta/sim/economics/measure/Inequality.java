@@ -22,7 +22,7 @@ public final class Inequality {
             weighted += (2.0 * i + 1 - n) * sorted[i];
             sum += sorted[i];
         }
-        return weighted / (n * sum);
+        return Math.max(0, weighted / (n * sum)); // rounding leaves less where all have the same
     }
 
     /**
@@ -39,7 +39,7 @@ public final class Inequality {
                 sum += value / mean * StrictMath.log(value / mean);
             }
         }
-        return mean > 0 ? sum / values.length : Double.NaN;
+        return mean > 0 ? Math.max(0, sum / values.length) : Double.NaN;
     }
 
     /**

@@ -10,6 +10,9 @@ import java.util.Arrays;
  * only that earns trust.
  */
 public final class IsolationRatio implements ClusterRule {
+    /** Trade outside is a difference of sums: up to this part of the trade within, it is what rounding leaves of none. */
+    private static final double ROUNDING = 1e-12;
+
     private final boolean outsideOnly;
     private double threshold;
     private double[] weights = new double[0];
@@ -59,6 +62,7 @@ public final class IsolationRatio implements ClusterRule {
         for (int i = 0; i < size; i++) {
             int group = root(i);
             double inOrOut = touched[group] - inside[group]; // trade within is touched from both ends
+            inOrOut = inOrOut - inside[group] > ROUNDING * inside[group] ? inOrOut : inside[group];
             boolean apart = group != market && members[group] > 1;
             double weight = apart && outsideOnly ? 1 - inside[group] / inOrOut : 1;
             weights[i] = apart && inside[group] > threshold * inOrOut ? weight / members[group] : weight;

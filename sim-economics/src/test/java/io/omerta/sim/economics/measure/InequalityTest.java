@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.testing.SeededTest;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class InequalityTest {
@@ -48,7 +49,7 @@ class InequalityTest {
     void theRichestOneInAHundredIsAtLeastOne() {
         assertEquals(0.5, Inequality.topPercentShare(new double[] {1, 2, 3}), 1e-12);
         double[] values = new double[200];
-        java.util.Arrays.fill(values, 1);
+        Arrays.fill(values, 1);
         values[7] = 50;
         values[90] = 52;
         assertEquals(102.0 / 300, Inequality.topPercentShare(values), 1e-12);
@@ -79,5 +80,14 @@ class InequalityTest {
     @Test
     void whereThereIsNothingThereIsNoLorenzCurve() {
         assertTrue(Double.isNaN(Inequality.lorenz(new double[] {0, 0}, new double[] {0.5})[0]));
+    }
+
+    @Test
+    void equalValuesAreNeverLessUnequalThanNotAtAll() {
+        for (int count = 1; count < 50; count++) {
+            double[] equal = new double[count];
+            Arrays.fill(equal, 0.1 * count);
+            assertTrue(Inequality.gini(equal) >= 0 && Inequality.theil(equal) >= 0, "of " + count);
+        }
     }
 }

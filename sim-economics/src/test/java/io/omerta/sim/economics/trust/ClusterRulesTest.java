@@ -110,4 +110,15 @@ class ClusterRulesTest {
             assertEquals(i < 3 ? ring : 1, weights[i], 1e-12, "identity " + i);
         }
     }
+
+    /** A speck of trust would count in the Gini of those who have any. */
+    @Test
+    void aRingWithoutTradeOutsideEarnsExactlyNothing() {
+        ClusterRule rule = new IsolationRatio(0.9, true);
+        for (int day = 1; day < 100; day++) {
+            mutualRing(0.1 * day);
+            assertEquals(0, rule.weights(record)[0], "on day " + day);
+            record.nextDay();
+        }
+    }
 }
