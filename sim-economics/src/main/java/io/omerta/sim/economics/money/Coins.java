@@ -18,7 +18,8 @@ public interface Coins {
     boolean pay(int consumer, int provider, double volume, double providerTrust, Levers levers, int day);
 
     /**
-     * Begins a day: mints its coins in proportion to trust, less for those who hoard.
+     * Begins a day: mints its coins in proportion to trust, less for those who hoard. Where that leaves nobody a claim, conserved
+     * coins are shared equally.
      *
      * @param trust by identity
      * @param ageDays by identity
@@ -64,7 +65,7 @@ public interface Coins {
     /** What an identity was given of all that was minted. */
     double minted(int identity);
 
-    /** What all were given. */
+    /** All that was minted, the opening stock of an exchange included. */
     double minted();
 
     double burnt();

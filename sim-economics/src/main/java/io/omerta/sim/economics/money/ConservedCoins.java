@@ -20,7 +20,10 @@ public final class ConservedCoins implements Coins {
     private final Runway runway;
     private final TransferWindow window = new TransferWindow();
     private boolean[] keeps = new boolean[16];
-    private long[] paidForCoins = new long[16];
+
+    /** Other money, which no supply bounds: fines can be more micro-credits than a long holds. */
+    private double[] paidForCoins = new double[16];
+
     private long[] earned = new long[16];
     private long[] minted = new long[16];
     private long openingStock;
@@ -166,7 +169,7 @@ public final class ConservedCoins implements Coins {
     /** Whoever gets it, it is other money: no coin moves. */
     @Override
     public void fine(int identity, double amount) {
-        paidForCoins[identity] += Math.round(amount * MICROS);
+        paidForCoins[identity] += Math.floor(amount * MICROS + 0.5);
     }
 
     @Override

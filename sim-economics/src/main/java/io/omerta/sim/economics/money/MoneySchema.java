@@ -17,7 +17,10 @@ public final class MoneySchema {
             "100",
             "Coins for each inhabitant that the exchange has on the first day.");
     private static final Key<Double> STOCK_DAYS = Key.withDefault(
-            "stock_days", new NumberSchema(Range.atLeast(0)), "2", "Days of demand for which the exchange stocks up.");
+            "stock_days",
+            new NumberSchema(Range.atLeast(0)),
+            "2",
+            "Days of demand for which the exchange stocks up, if that is more than its opening stock.");
     private static final Key<Double> AMOUNT_K = Key.withDefault(
             "amount_k",
             new NumberSchema(Range.atLeast(0)),

@@ -38,6 +38,9 @@ final class Runway {
         if (ageDays < parameters.exemptAgeDays() || earned < parameters.exemptEarnings()) {
             return 0;
         }
+        if (parameters.hoardingWeight() == 0) {
+            return 0; // also of a runway without end
+        }
         double days = days(identity, balance);
         double threshold = parameters.runwayDays();
         return days > threshold ? parameters.hoardingWeight() * StrictMath.log(days / threshold) : 0;

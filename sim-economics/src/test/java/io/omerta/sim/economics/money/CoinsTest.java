@@ -110,4 +110,25 @@ class CoinsTest {
         assertEquals(200 * 10_000 + 1_000, coins.minted(), 1e-6);
         assertTrue(coins.burnt() > 0);
     }
+
+    @Test
+    void whereHoardingWeighsNothingTheMintFollowsTrustAlone() {
+        ConservedCoins coins = new ConservedCoins(
+                new MoneyParameters(1, 100, 2, 0.2, 0.1, 90, 0, 0, 0, 0.1, 10),
+                HoardingRule.OUTFLOW,
+                TransferBurn.RISES_WITH_LEVER,
+                AmountBurn.CUMULATIVE);
+        coins.resize(2);
+        coins.mint(new double[] {3, 1}, new int[2], 2, 1, LEVERS);
+        assertEquals(7_500, coins.minted(0));
+    }
+
+    @Test
+    void finesOfAnySizeAddUp() {
+        ConservedCoins coins = conserved();
+        coins.resize(1);
+        coins.fine(0, 6e12);
+        coins.fine(0, 6e12);
+        assertEquals(-12e12, coins.wealth(0));
+    }
 }
