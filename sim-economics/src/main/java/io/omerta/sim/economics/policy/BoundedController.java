@@ -94,15 +94,17 @@ public final class BoundedController implements Controller {
         double clusters = history.mean(Indicators::clusterPrevalence, 0, WINDOW_DAYS, false);
         double failure = history.mean(Indicators::verificationFailure, 0, WINDOW_DAYS, true);
         double stricter = Math.max(Double.isNaN(failure) ? 0 : failure, clusters);
-        Levers wanted = levers.withIsolationThreshold(
-                Bounds.ISOLATION_THRESHOLD.clamp(levers.isolationThreshold() - THRESHOLD_STEP * alarm(stricter)));
+        Levers wanted = levers.withIsolationThreshold(Bounds.ISOLATION_THRESHOLD.step(
+                levers.isolationThreshold(), levers.isolationThreshold() - THRESHOLD_STEP * alarm(stricter)));
         if (day < ECONOMY_FROM_DAY) {
             return wanted;
         }
-        return wanted.withPaymentK(Bounds.PAYMENT_K.clamp(levers.paymentK() * (1 + paymentStep())))
-                .withTransferK(Bounds.TRANSFER_K.clamp(
+        return wanted.withPaymentK(Bounds.PAYMENT_K.step(levers.paymentK(), levers.paymentK() * (1 + paymentStep())))
+                .withTransferK(Bounds.TRANSFER_K.step(
+                        levers.transferK(),
                         levers.transferK() * (1 + transferSign * rules.maxChange() * alarm(clusters))))
-                .withTransactionTau(Bounds.TRANSACTION_TAU.clamp(levers.transactionTau() * (1 + tauStep())));
+                .withTransactionTau(Bounds.TRANSACTION_TAU.step(
+                        levers.transactionTau(), levers.transactionTau() * (1 + tauStep())));
     }
 
     /** 1 if there is reason to be stricter, -1 if to be milder. */

@@ -74,7 +74,7 @@ public final class PublishedController implements Controller {
 
     private boolean movePaymentK() {
         double error = history.mean(Indicators::gini, 0, WINDOW_DAYS, false) - TARGET_GINI;
-        if (Math.abs(error) <= GINI_DEAD_ZONE) {
+        if (!(Math.abs(error) > GINI_DEAD_ZONE)) { // there is no Gini while nobody is trusted
             return false;
         }
         double k = levers.paymentK();

@@ -132,4 +132,26 @@ class ControllersTest {
         assertEquals(0.12, decided == null ? Double.NaN : decided.paymentK(), 1e-12);
         assertEquals(292, decided == null ? Double.NaN : decided.transactionTau(), 1e-9);
     }
+
+    @Test
+    void thePublishedControllerLeavesPaymentsAloneWhileNobodyIsTrusted() {
+        assertEquals(
+                Levers.PUBLISHED,
+                after(published(), 720, new Indicators(Double.NaN, 0, 0, 0)).levers());
+    }
+
+    @Test
+    void aLeverThatStartsBeyondItsBoundDoesNotJumpToIt() {
+        Levers beyond = new Levers(5, 0.5, 0.5, 30);
+        assertEquals(
+                beyond,
+                after(new BoundedController(PolicyRules.MODERATE, beyond, 1, null), 720, ATTACKED)
+                        .levers());
+        Indicators equal = new Indicators(0, 0, 0, 10);
+        assertEquals(
+                4.75,
+                after(new BoundedController(PolicyRules.MODERATE, beyond, 1, null), 369, equal)
+                        .levers()
+                        .paymentK());
+    }
 }
