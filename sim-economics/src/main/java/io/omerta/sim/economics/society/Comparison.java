@@ -30,7 +30,7 @@ final class Comparison {
                         earned(with) / earned(without)));
     }
 
-    /** What an attack returns, and costs others, against the same machines used honestly for as long. */
+    /** What an attack returns, and costs others, against the same machines used honestly for as long; NaN before it has begun. */
     static List<Observation> withHonestUse(SocietyRun attack, SocietyRun honest, @Nullable Doses doses) {
         double netReturn = netReturn(attack.society(), honest.society());
         List<Observation> seen = new ArrayList<>(List.of(
@@ -78,8 +78,10 @@ final class Comparison {
                         honest,
                         Comparison::wealth)));
         if (doses != null) {
-            seen.addAll(
-                    DoseResponse.of(doses, attack.society(), honest.society()).observations());
+            seen.addAll(DoseResponse.of(doses, attack, honest).observations());
+        }
+        if (!attack.hasSeenAttack()) {
+            seen.replaceAll(each -> new Observation(each.name(), each.label(), each.unit(), Double.NaN));
         }
         return seen;
     }

@@ -13,18 +13,24 @@ import java.util.Locale;
 /**
  * How the outcome of an attack depends on the one thing in which its attackers differ.
  *
- * @param responses one for each dose, in the order of the doses; NaN where nobody got it
+ * @param responses one for each dose, in the order of the doses; NaN where nobody got it, or its attack is still to come
  */
 record DoseResponse(Doses doses, double[] responses) {
-    static DoseResponse of(Doses doses, Society attack, Society honest) {
+    static DoseResponse of(Doses doses, SocietyRun attack, SocietyRun honest) {
         return new DoseResponse(
                 doses,
                 doses.values().stream()
-                        .mapToDouble(dose -> switch (doses.response()) {
-                            case RETURN -> netReturn(dose, attack, honest);
-                            case LOST_TRUST -> lostTrust(dose, attack, honest);
-                        })
+                        .mapToDouble(dose -> attack.hasSeenAttack(dose)
+                                ? response(doses, dose, attack.society(), honest.society())
+                                : Double.NaN)
                         .toArray());
+    }
+
+    private static double response(Doses doses, double dose, Society attack, Society honest) {
+        return switch (doses.response()) {
+            case RETURN -> netReturn(dose, attack, honest);
+            case LOST_TRUST -> lostTrust(dose, attack, honest);
+        };
     }
 
     private static double netReturn(double dose, Society attack, Society honest) {

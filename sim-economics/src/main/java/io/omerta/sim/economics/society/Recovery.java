@@ -1,6 +1,7 @@
 package io.omerta.sim.economics.society;
 
 import io.omerta.sim.economics.society.SocietyHistory.Series;
+import java.util.Arrays;
 
 /**
  * How a society recovers from attacks, beside the same one without any: honest parties are as well off again once the trust
@@ -17,7 +18,7 @@ record Recovery(SocietyHistory attack, SocietyHistory honest) {
 
     /** Days from the last hostile act to the last day out of the band, the most after any attack; NaN without an attack. */
     double days() {
-        double[] acts = attack.of(Series.HOSTILE_ACTS);
+        double[] acts = Arrays.copyOf(attack.of(Series.HOSTILE_ACTS), attack.recorded());
         double longest = Double.NaN;
         int lastAct = -1;
         int lastAway = -1;

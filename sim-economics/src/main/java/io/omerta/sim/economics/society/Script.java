@@ -24,6 +24,16 @@ public interface Script {
         return List.of();
     }
 
+    /** The day before which attackers do no harm, from 0. */
+    default int firstAttackDay() {
+        return attacks().stream().mapToInt(Episode::from).min().orElse(0);
+    }
+
+    /** The same of those who have one of the {@link #doses}. */
+    default int firstAttackDay(double dose) {
+        return firstAttackDay();
+    }
+
     /** The first inhabitants join. */
     void begin(Society society);
 

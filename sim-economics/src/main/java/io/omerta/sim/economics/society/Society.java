@@ -281,9 +281,9 @@ public final class Society {
         }
     }
 
-    /** Lets an identity accuse another; whether it counts is up to the gate. */
+    /** Lets an identity accuse another; whether it counts is up to the gate. In honest use attackers give no cause. */
     public void accuse(int accuser, int subject, double score, boolean evidenced) {
-        if (mayHarm(accuser)) {
+        if (mayHarm(accuser) && !(attackersServe && role(subject) == Role.ATTACKER)) {
             reputation.gate().accuse(accuser, subject, score, evidenced, trust(accuser));
         }
     }

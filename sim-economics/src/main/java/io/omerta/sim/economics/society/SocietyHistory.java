@@ -89,6 +89,13 @@ final class SocietyHistory {
         return members.isEmpty() ? Double.NaN : sum / members.size();
     }
 
+    /** Days that have been; fewer than all if the run ended early. */
+    int recorded() {
+        return (int) Arrays.stream(of(Series.HOSTILE_ACTS))
+                .filter(acts -> !Double.isNaN(acts))
+                .count();
+    }
+
     int days() {
         return days;
     }

@@ -79,9 +79,7 @@ final class SocietyModel implements ReplicationModel {
             panels.add(0, SocietyPanels.netReturn(run.history(), control.history()));
             Doses doses = study.script().doses();
             if (doses != null) {
-                panels.add(
-                        0,
-                        DoseResponse.of(doses, run.society(), control.society()).panel());
+                panels.add(0, DoseResponse.of(doses, run, control).panel());
             }
         }
         return panels;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
 /** What one replication measured of a society. The names do not depend on what happened. */
 final class SocietyObservations {
@@ -96,13 +97,20 @@ final class SocietyObservations {
         add(
                 "minted." + name,
                 "part of the mint for " + role.plural(),
-                sum(values(role, society.coins()::minted)) / society.coins().minted());
+                sum(values(role, society.coins()::minted)) / mintedForAll());
         add("wealth.mean." + name, "mean wealth of " + role.plural(), "coins", mean(wealth));
         add(
                 "earned.mean." + name,
                 "mean earnings of " + role.plural(),
                 "coins",
                 mean(values(role, society.coins()::earned)));
+    }
+
+    /** Without the opening stock of the exchange, which nobody was given. */
+    private double mintedForAll() {
+        return IntStream.range(0, society.size())
+                .mapToDouble(society.coins()::minted)
+                .sum();
     }
 
     private double[] values(Role role, IntToDoubleFunction value) {

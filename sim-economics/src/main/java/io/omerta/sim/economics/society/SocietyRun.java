@@ -75,6 +75,16 @@ final class SocietyRun {
                 IntStream.range(0, size).mapToDouble(society::trust).average().orElse(Double.NaN));
     }
 
+    /** Whether the first day of an attack is over: before, there is nothing to be said of what it returns. */
+    boolean hasSeenAttack() {
+        return history.recorded() > script.firstAttackDay();
+    }
+
+    /** The same for the attackers who have a dose. */
+    boolean hasSeenAttack(double dose) {
+        return history.recorded() > script.firstAttackDay(dose);
+    }
+
     List<Role> roles() {
         return script.roles();
     }

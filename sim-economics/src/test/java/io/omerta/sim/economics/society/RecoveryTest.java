@@ -59,4 +59,11 @@ class RecoveryTest {
         Arrays.fill(attack.of(Series.PAID_IN_VAIN), 50, DAYS, 7);
         assertEquals(29, days());
     }
+
+    @Test
+    void daysThatHaveNotBeenAreNoRecovery() {
+        attack.of(Series.HOSTILE_ACTS)[50] = 1;
+        Arrays.fill(attack.of(Series.HOSTILE_ACTS), 51, DAYS, Double.NaN);
+        assertEquals(Double.NaN, days());
+    }
 }

@@ -9,10 +9,13 @@ import io.omerta.sim.economics.policy.Levers;
 import io.omerta.sim.economics.policy.PolicyRules;
 import io.omerta.sim.economics.society.SocietyStudy.Against;
 import io.omerta.sim.economics.society.script.CombinedAttack;
+import io.omerta.sim.economics.society.script.ExitScam;
+import io.omerta.sim.economics.society.script.LongCon;
 import io.omerta.sim.economics.society.script.Metropolis;
 import io.omerta.sim.economics.society.script.Overselling;
 import io.omerta.sim.economics.society.script.Scripts;
 import io.omerta.sim.economics.society.script.SybilExplosion;
+import io.omerta.sim.economics.society.script.Whitewashing;
 import io.omerta.sim.economics.trust.AccusationRules;
 import io.omerta.sim.economics.trust.TrustParameters;
 import io.omerta.sim.kernel.EventKernel;
@@ -156,5 +159,40 @@ class SocietyTest {
         Map<String, Double> seen =
                 run(Scripts.all().get(0), null, EconomyRules.CONNECTED, Levers.PUBLISHED, Against.HONEST_USE);
         assertEquals(1, seen.get("attack.honest_wealth.ratio"));
+    }
+
+    @Test
+    void nothingIsSaidOfAnAttackThatIsStillToCome() {
+        Map<String, Double> seen =
+                run(new ExitScam(), null, EconomyRules.CONNECTED, Levers.PUBLISHED, Against.HONEST_USE);
+        assertEquals(Double.NaN, seen.get("attack.success"));
+        assertEquals(Double.NaN, seen.get("attack.unprofitable_until"));
+    }
+
+    @Test
+    void aDoseWhoseAttackIsStillToComeHasNotBeenTried() {
+        Map<String, Double> seen =
+                run(new Whitewashing(), null, EconomyRules.CONNECTED, Levers.PUBLISHED, Against.HONEST_USE);
+        assertEquals(240, seen.get("attack.unprofitable_until"));
+    }
+
+    @Test
+    void thePartsOfTheMintAreAllOfIt() {
+        Map<String, Double> seen =
+                run(new Overselling(), null, EconomyRules.CONNECTED, Levers.PUBLISHED, Against.NOTHING);
+        assertEquals(1, seen.get("minted.consumer") + seen.get("minted.provider") + seen.get("minted.attacker"), 1e-12);
+    }
+
+    @Test
+    void nobodyComplainsOfASwindlerWhoWorksHonestly() {
+        SocietyRun honest = new SocietyRun(
+                new SocietyStudy(new LongCon(), 300, null, EconomyRules.PUBLISHED, Levers.PUBLISHED, Against.NOTHING),
+                new RandomStreams(7),
+                true);
+        honest.begin();
+        for (int day = 0; day < 300; day++) {
+            honest.day(day);
+        }
+        assertEquals(0, honest.society().gate().accepted());
     }
 }

@@ -27,6 +27,11 @@ public final class IdentityRotation implements Script {
     }
 
     @Override
+    public int firstAttackDay() {
+        return TURN_DAYS - 1;
+    }
+
+    @Override
     public void begin(Society society) {
         Townsfolk.begin(society);
         Townsfolk.withNames(society, NAMES, ATTACKERS_OF_EACH);

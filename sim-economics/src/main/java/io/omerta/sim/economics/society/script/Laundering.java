@@ -28,6 +28,11 @@ public final class Laundering implements Script {
     }
 
     @Override
+    public int firstAttackDay() {
+        return PERIOD_DAYS - 1;
+    }
+
+    @Override
     public void begin(Society society) {
         Townsfolk.begin(society);
         Townsfolk.withNames(society, NAMES, ATTACKERS_OF_EACH);

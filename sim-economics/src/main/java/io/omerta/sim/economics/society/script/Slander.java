@@ -30,6 +30,11 @@ public final class Slander implements Script {
     }
 
     @Override
+    public int firstAttackDay() {
+        return PERIOD_DAYS - 1;
+    }
+
+    @Override
     public void begin(Society society) {
         Townsfolk.begin(society);
         Townsfolk.withNames(society, ACCUSERS, ATTACKERS_OF_EACH);

@@ -30,8 +30,11 @@ import java.util.Optional;
 public final class SocietySchema implements StudyKinds {
     private static final Key<Script> SCRIPT =
             Key.required("script", new ChoiceSchema<>(scripts()), "Who lives in it and what they do.");
-    private static final Key<Long> DAYS =
-            Key.withDefault("days", new IntegerSchema(1, 36_500), "720", "For how long it is watched.");
+    private static final Key<Long> DAYS = Key.withDefault(
+            "days",
+            new IntegerSchema(1, 36_500),
+            "720",
+            "For how long it is watched. Nothing is measured of an attack that begins later.");
     private static final Key<Optional<PolicyRules>> POLICY = Key.withDefault(
             "policy",
             new ChoiceSchema<>(policies()),

@@ -21,6 +21,11 @@ public final class TrustArbitrage implements Script {
     }
 
     @Override
+    public int firstAttackDay() {
+        return PERIOD_DAYS - 1;
+    }
+
+    @Override
     public void begin(Society society) {
         for (int town = 0; town < 2; town++) {
             society.settle(town, Role.PROVIDER, PROVIDERS);

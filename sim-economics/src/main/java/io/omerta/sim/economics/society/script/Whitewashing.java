@@ -27,6 +27,16 @@ public final class Whitewashing implements Script {
     }
 
     @Override
+    public int firstAttackDay() {
+        return firstAttackDay(WAIT.values().get(0));
+    }
+
+    @Override
+    public int firstAttackDay(double dose) {
+        return (int) dose - 1;
+    }
+
+    @Override
     public void begin(Society society) {
         Townsfolk.begin(society);
         for (double days : WAIT.values()) {
