@@ -9,7 +9,7 @@ public interface Experiment {
      * How good a point is, larger is better.
      *
      * @param player whose opinion counts, from 0; there is one for each objective
-     * @return null if the budget is spent
+     * @return null if the budget is spent, or nothing new has been asked for long
      */
     @Nullable
     Double value(Point point, int player);

@@ -44,6 +44,12 @@ public final class Search {
         }
     }
 
+    /**
+     * Points that were tried cost nothing, so that no budget ends a method that comes to no others: players who never agree, or a
+     * climber who has seen all that is near. It is ended after so many in a row.
+     */
+    private static final int MOST_REPEATED = 100_000;
+
     private final SearchSpec spec;
     private final Run run;
     private final Map<Point, List<List<Double>>> tried = new LinkedHashMap<>();
@@ -74,9 +80,17 @@ public final class Search {
     }
 
     private final class Tries implements Experiment {
+        private int repeated;
+
         @Override
         public @Nullable Double value(Point point, int player) {
-            return tried.containsKey(point) || tryOnce(point, 0) ? worth(point, player) : null;
+            boolean known = tried.containsKey(point);
+            repeated = known ? repeated + 1 : 0;
+            if (repeated > MOST_REPEATED) {
+                repeated = 0;
+                return null;
+            }
+            return known || tryOnce(point, 0) ? worth(point, player) : null;
         }
 
         @Override

@@ -73,4 +73,15 @@ class RationalPolicyTest {
         policy.ended(end("a", "OTHER"));
         assertEquals(with("a"), policy.decide(TURN));
     }
+
+    @Test
+    void anOptionIsTakenAlsoWhereSeveralSessionsTakeIt() {
+        RationalMind.Option stop = new RationalMind.Option("stop", null, Map.of(), 0.9, 2, 4, 0);
+        LegalAction ofTwo = new LegalAction(
+                "stop", "", List.of(new Parameter("session", new Domain.Choice(List.of("s1", "s2")), null)));
+        assertEquals(
+                new Decision("stop", Map.of("session", new Argument.Word("s1")), 0),
+                new RationalPolicy(new RationalMind(List.of(stop), List.of(), List.of()), request -> Decision.WAIT)
+                        .decide(new DecisionRequest("agent", 0, TURN.observation(), List.of(ofTwo, LegalAction.WAIT))));
+    }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -160,5 +161,33 @@ class SearchTest {
             return tried.size() > 5 ? null : List.of(height(changes));
         });
         assertEquals(5, found.trials().size());
+    }
+
+    /** Matching pennies: one wants the same as the other, who wants anything else. */
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void playersWhoNeverAgreeComeToAnEnd() {
+        List<String> sides = List.of("heads", "tails");
+        SearchSpec pennies = new SearchSpec(
+                SearchMethod.BEST_RESPONSE,
+                List.of(new Setting("first", sides, 0), new Setting("second", sides, 1)),
+                List.of(new Objective("alike", true), new Objective("alike", false)),
+                100);
+        Found found = search(pennies, 1, (changes, again) -> {
+            double alike = changes.size() == 1 ? 0 : 1;
+            return List.of(alike, alike);
+        });
+        assertEquals(4, found.trials().size());
+    }
+
+    @Test
+    void aBanditIsNotMisledByAnArmThatShowsNothing() {
+        SearchSpec arms = new SearchSpec(
+                SearchMethod.BANDIT, List.of(new Setting("a", DIGITS, 0)), List.of(new Objective("reward", true)), 400);
+        Found found = search(
+                arms, 1, (changes, again) -> List.of(digit(changes, "a") == 3 ? Double.NaN : digit(changes, "a")));
+        assertEquals(
+                found.trials().stream().mapToInt(Search.Trial::runs).max().orElseThrow(),
+                found.best().runs());
     }
 }
