@@ -22,6 +22,7 @@ import io.omerta.sim.network.session.behaviour.NodeParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.ObjIntConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ public final class AlteringMachine implements Machine {
     private final NodeParts parts;
     private final NodeIdentity liar;
     private final IntPredicate fellows;
+    private final ObjIntConsumer<Envelope> altered;
 
     /**
      * @param lies all that concern a message are told in it
@@ -46,6 +48,17 @@ public final class AlteringMachine implements Machine {
      * @param fellows tells whether a peer belongs to the node's coalition
      */
     public AlteringMachine(Machine machine, List<Departure.Alter> lies, NodeParts parts, IntPredicate fellows) {
+        this(machine, lies, parts, fellows, (envelope, to) -> {});
+    }
+
+    /** @param altered is told of each message that says something else, as it was meant, and of the peer that it goes to */
+    public AlteringMachine(
+            Machine machine,
+            List<Departure.Alter> lies,
+            NodeParts parts,
+            IntPredicate fellows,
+            ObjIntConsumer<Envelope> altered) {
+        this.altered = altered;
         this.machine = machine;
         this.lies = List.copyOf(lies);
         this.carries = lies.stream().anyMatch(lie -> lie.twist() == Twist.CARRIED);
@@ -105,6 +118,7 @@ public final class AlteringMachine implements Machine {
         if (honest == null || body == null) {
             return payload;
         }
+        altered.accept(envelope, to);
         Header header = envelope.header();
         return parts.payload(new Sealing(header.transaction(), header.session(), liar.hasher(), liar.signer())
                 .seal(

@@ -51,7 +51,7 @@ public final class DepartingMachine implements Machine {
      * @param departures each sees what the one before it leaves
      * @param fellows tells whether a peer belongs to the node's coalition
      * @param envelopes the envelope that a message carries, or null if it is not one of a session
-     * @param departed is called for each message that does not leave as an honest node would send it
+     * @param departed is called once for each message that does not leave as an honest node would send it
      */
     public DepartingMachine(
             Machine machine,
@@ -81,10 +81,10 @@ public final class DepartingMachine implements Machine {
     }
 
     private List<Letter> instead(Departure departure, Letter letter) {
-        if (departure.isOfNode() || !departure.selection().means(envelopes.apply(letter.payload), letter.to, fellows)) {
+        if (departure.isOfNode() || !departure.handles(envelopes.apply(letter.payload), letter.to, fellows)) {
             return List.of(letter);
         }
-        departed.run();
+
         if (departure instanceof Departure.Withhold) {
             return List.of();
         }
@@ -137,6 +137,11 @@ public final class DepartingMachine implements Machine {
                 letters = letters.stream()
                         .flatMap(letter -> instead(departure, letter).stream())
                         .toList();
+            }
+            if (letters.size() != 1
+                    || letters.get(0).delayNanos != 0
+                    || !Arrays.equals(letters.get(0).payload, payload)) {
+                departed.run();
             }
             for (Letter letter : letters) {
                 if (letter.delayNanos == 0) {

@@ -50,6 +50,16 @@ public sealed interface Departure {
                 || this instanceof Whitewash;
     }
 
+    /**
+     * Whether it decides what becomes of a message.
+     *
+     * @param envelope null if it is not one of a session
+     * @param fellows tells whether a peer belongs to the node's coalition
+     */
+    default boolean handles(@Nullable Envelope envelope, int to, IntPredicate fellows) {
+        return !isOfNode() && selection().means(envelope, to, fellows);
+    }
+
     /** Keeps them to itself: silence, or selective gossip if fellows are spared. */
     record Withhold(Selection selection) implements Departure {}
 

@@ -1,5 +1,6 @@
 package io.omerta.sim.agents.node;
 
+import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
@@ -34,7 +35,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,14 +115,9 @@ final class AgentOwner implements NodeOwner {
     }
 
     private Machine departing(NodeParts parts) {
-        List<Departure.Alter> lies = spec.departures().stream()
-                .filter(Departure.Alter.class::isInstance)
-                .map(Departure.Alter.class::cast)
-                .toList();
-        Machine told = named(parts);
-        Machine speaking = lies.isEmpty() ? told : new AlteringMachine(told, lies, parts, coalition::has);
+
         Machine machine = new DepartingMachine(
-                speaking, spec.departures(), coalition::has, parts::envelope, () -> tally.departures++);
+                named(parts), spec.departures(), coalition::has, parts::envelope, () -> tally.departures++);
         return new Machine() {
             @Override
             public void on(long nowNanos, Input input, Effects effects) {
@@ -137,19 +132,38 @@ final class AgentOwner implements NodeOwner {
     private Machine named(NodeParts parts) {
         for (Departure departure : spec.departures()) {
             if (departure instanceof Departure.Multiply || departure instanceof Departure.Whitewash) {
-                return new RenamingMachine(parts, this::told, departure);
+                return new RenamingMachine(parts, this::speaking, departure);
             }
         }
-        return told(parts);
+        return speaking(parts);
+    }
+
+    /** Each identity signs its own lies. */
+    private Machine speaking(NodeParts parts) {
+        List<Departure.Alter> lies = spec.departures().stream()
+                .filter(Departure.Alter.class::isInstance)
+                .map(Departure.Alter.class::cast)
+                .toList();
+        return lies.isEmpty()
+                ? told(parts)
+                : new AlteringMachine(told(parts), lies, parts, coalition::has, this::altered);
+    }
+
+    /** A message that another departure handles as well is counted there. */
+    private void altered(Envelope envelope, int to) {
+        if (spec.departures().stream().noneMatch(departure -> departure.handles(envelope, to, coalition::has))) {
+            tally.departures++;
+        }
     }
 
     private Machine told(NodeParts parts) {
         if (spec.departures().contains(new Departure.Equivocate())) {
             return Behaviour.TWO_FACED_WITNESS.machine(parts);
         }
+        NodeParts answering = answers == null ? parts : new AnsweringParts(parts, answers);
         return spec.departures().contains(new Departure.Fork())
-                ? Behaviour.TWO_HEADED_CONSUMER.machine(parts)
-                : parts.observed(answers == null ? UnaryOperator.identity() : answers);
+                ? Behaviour.TWO_HEADED_CONSUMER.machine(answering)
+                : answering.honest();
     }
 
     @Override
@@ -175,6 +189,9 @@ final class AgentOwner implements NodeOwner {
         boolean moved = knowledge.take(key, input, machine);
         if (replaying) {
             return;
+        }
+        if (OwnerActions.isBegunByAgent(input)) {
+            begun.add(key.session()); // under a further identity, it has another id than the command gave it
         }
         if ((!key.role().equals("Consumer") || begun.contains(key.session())) && !audit.isWithin(input, outcome)) {
             tally.unauthorised++;
@@ -207,6 +224,7 @@ final class AgentOwner implements NodeOwner {
         if (RenamingMachine.BEGINNINGS.contains(decision.action())) {
             begun.add(command.session().session());
         }
+
         node.command(command, spec.thinkingNanos() + decision.delayNanos());
     }
 

@@ -3,6 +3,7 @@ package io.omerta.sim.agents.node;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.language.model.VariableModel;
 import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.ByteString;
@@ -11,6 +12,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import io.omerta.sim.agents.adversary.RenamingMachine;
 import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.Decision;
 import io.omerta.sim.agents.decision.Domain;
@@ -134,6 +136,18 @@ final class OwnerActions {
             }
         }
         return new LegalAction(trigger.name(), trigger.model().description(), parameters);
+    }
+
+    /** Whether an input begins a session that an agent has asked for, by its salt. */
+    static boolean isBegunByAgent(MachineInput input) {
+        return input instanceof MachineInput.Triggered triggered
+                && RenamingMachine.BEGINNINGS.contains(triggered.trigger())
+                && triggered.arguments().stream()
+                        .anyMatch(argument -> argument instanceof ByteString salt && isOfAgent(salt.toByteArray()));
+    }
+
+    private static boolean isOfAgent(byte[] salt) {
+        return salt.length == 2 * Long.BYTES && ByteBuffer.wrap(salt).getLong() == SALT_OF_AGENTS;
     }
 
     /** Whether the node gives it without asking: salts, keys, meters, and the identity of its machine. */
