@@ -61,13 +61,18 @@ class ShippedAttacksTest {
         assertEquals(
                 List.of(),
                 outcome.result().verdicts().stream()
-                        .filter(verdict -> verdict.outcome() == Outcome.VIOLATED)
+                        .filter(verdict -> verdict.outcome() == Outcome.VIOLATED || checkedNothing(verdict))
                         .map(Verdict::toString)
                         .toList());
         assertEquals(List.of(), outcome.coverage().missed(CoverageTable.ATTACKS));
         assertTrue(
                 outcome.attacks().stream().allMatch(trial -> trial.tookPlace().times() > 0));
         assertTrue(outcome.attacks().stream().anyMatch(AttackTrial::isControl), "there is no control");
+    }
+
+    /** More seeds would not help, and the suite would be inconclusive. */
+    private static boolean checkedNothing(Verdict verdict) {
+        return verdict.outcome() == Outcome.INCONCLUSIVE && verdict.measured().startsWith("observed in 0 of");
     }
 
     private static Path folder() {

@@ -209,6 +209,8 @@ final class PaymentFindings {
         if (!audited) {
             return check.idle("the run ended before the books were audited");
         }
-        return society.locks().isEmpty() ? check.idle("no lock was shown") : check;
+        return society.locks().isEmpty() && taken == 0
+                ? check.idle("no lock was shown, and nothing paid ahead")
+                : check;
     }
 }
