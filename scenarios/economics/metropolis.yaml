@@ -6,6 +6,7 @@ description: |
   A connected economy with a heavy tail of activity, arrivals and departures. After a year a ring of 350 joins that trades
   with itself alone. Where little is sold by each, trust is low, and with the levers where the documents put them nearly
   all that is paid or sold is burnt, so that for a time there are not enough coins to trade with. Easier levers spare that.
+  The expectation of 10,000 failed trades is violated: there are 8,000 to 9,600.
 replications: 3
 economy:
   type: society

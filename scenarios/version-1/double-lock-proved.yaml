@@ -7,7 +7,8 @@ description: |
   witnesses are in both cabals, so that both locks may come about. Sixty whole peers learn of each other by gossip alone:
   whoever sees both results has a proof, and passes it on. Measured is how long it takes until somebody has it and until
   everybody does, on a good network, while messages are lost, across a partition, and where a quarter of the peers pass
-  nothing on. The control is peers without gossip, to whom nothing is ever proved.
+  nothing on. The control is peers without gossip. Its expectation that nothing is proved is violated in about two seeds of
+  three: there one or two of the sixty come by a proof themselves, and it goes no further.
 replications: 5
 duration: 15 min
 network:
