@@ -40,7 +40,13 @@ public sealed interface MachineEffect {
      *
      * @param otherwise whether it was its {@code else}
      */
-    record Moved(TransitionModel transition, boolean otherwise) implements MachineEffect {}
+    record Moved(TransitionModel transition, boolean otherwise) implements MachineEffect {
+        /** The branch that was taken. */
+        public TransitionModel.Branch branch() {
+            TransitionModel.Branch other = transition.otherwise();
+            return otherwise && other != null ? other : transition.then();
+        }
+    }
 
     /** The input, or a message that had been deferred, came to nothing. */
     record Dropped(Drop reason, String what) implements MachineEffect {}

@@ -1,9 +1,7 @@
 package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.sim.network.fault.Churn;
 import io.omerta.sim.network.fault.Fault;
-import io.omerta.sim.network.fault.RecordedChurn;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
@@ -100,10 +98,7 @@ final class IdleSessionKeys {
 
     private static void addLostDisks(List<Fault> faults, List<String> idle) {
         for (int i = 0; i < faults.size(); i++) {
-            Fault fault = faults.get(i);
-            if (fault instanceof Fault.Crash crash && crash.loseDurableState()
-                    || fault instanceof Churn churn && churn.loseDurableState()
-                    || fault instanceof RecordedChurn recorded && recorded.loseDurableState()) {
+            if (faults.get(i).loseDurableState()) {
                 idle.add("no property is checked for the nodes of faults[" + i
                         + "] once they have lost their disks: such a node may"
                         + " sign against what it has forgotten, and is no honest peer");

@@ -161,12 +161,14 @@ public final class ScenarioRun {
 
     private List<String> warnings() {
         List<String> warnings = new ArrayList<>(IdleSettings.of(scenario));
-        EarlyEnds cut = new EarlyEnds();
+        Map<String, List<String>> earlyEnds = new LinkedHashMap<>();
         for (Part part : parts) {
             warnings.addAll(IdleFaults.of(part.variant(), part.scenario(), part.findings()));
-            cut.add(part.variant(), part.scenario(), part.findings());
+            List<String> undone =
+                    part.findings().stream().map(ReplicationFindings::undone).toList();
+            earlyEnds.put(part.variant(), EarlyEnds.of(part.scenario(), undone));
         }
-        warnings.addAll(cut.warnings());
+        warnings.addAll(Warnings.once(earlyEnds, "variants"));
         return warnings;
     }
 

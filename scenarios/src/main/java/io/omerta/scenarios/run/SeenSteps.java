@@ -106,9 +106,7 @@ public final class SeenSteps implements SessionListener {
         for (MachineEffect effect : outcome.effects()) {
             if (effect instanceof MachineEffect.Moved moved) {
                 TransitionModel transition = moved.transition();
-                TransitionModel.Branch branch = moved.otherwise() && transition.otherwise() != null
-                        ? transition.otherwise()
-                        : transition.then();
+                TransitionModel.Branch branch = moved.branch();
                 lines.add(machine.actor().states().get(transition.from()).name() + " → "
                         + machine.actor().states().get(branch.to()).name() + (moved.otherwise() ? " (else of " : " (")
                         + "line " + transition.span().startPosition().line() + ")");

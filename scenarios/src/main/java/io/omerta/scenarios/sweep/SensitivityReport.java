@@ -74,9 +74,10 @@ final class SensitivityReport {
         runs.stream()
                 .filter(run -> !run.undone().isEmpty())
                 .findFirst()
-                .ifPresent(first -> notes.addAll(EarlyEnds.warnings(
+                .map(first -> EarlyEnds.of(
                         sweep.points().get(first.point()).scenario(),
-                        runs.stream().map(PointRun::undone).toList())));
+                        runs.stream().map(PointRun::undone).toList()))
+                .ifPresent(sentences -> sentences.forEach(sentence -> notes.add(Warnings.note(sentence))));
         if (!scenario.expectations().isEmpty() || !scenario.figures().isEmpty() || scenario.attack() != null) {
             notes.add(Warnings.note("a sweep with a method judges no expectations, figures or attacks; a run does"));
         }

@@ -24,6 +24,11 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
     /** The nodes it touches; for a partition every node, which its groups then divide. */
     NodeSelector nodes();
 
+    /** Whether its nodes lose their disks. */
+    default boolean loseDurableState() {
+        return false;
+    }
+
     /** Whether it gives nodes something to do again and again, without an end. */
     default boolean neverRests() {
         return false;

@@ -92,8 +92,7 @@ final class Marks {
     /** One transition of a step, which may pass through several states. */
     void moves(Member member, MachineEffect.Moved moved, long nowNanos) {
         TransitionModel transition = moved.transition();
-        TransitionModel.Branch otherwise = transition.otherwise();
-        int to = (moved.otherwise() && otherwise != null ? otherwise : transition.then()).to();
+        int to = moved.branch().to();
         if (to != transition.from()) {
             List<StateModel> states = member.machine.model().states();
             leaves(member, states.get(transition.from()).name(), nowNanos);
@@ -127,7 +126,8 @@ final class Marks {
         leaves(member, member.configuration.state().name(), nowNanos);
         for (int i = 0; i < counts.size(); i++) {
             if (counts.get(i) instanceof Count.Variable of && of.role().equals(member.role())) {
-                Value value = member.variable(of.variable());
+                // By name, since what a liar runs may keep it at another place.
+                Value value = member.configuration.variable(of.variable());
                 if (value instanceof Value.Int number) {
                     tallies.get(i).values.add(of.isDuration() ? number.value() / 1e3 : number.value());
                 } else if (value instanceof Value.Fixed number) {

@@ -1,15 +1,11 @@
 package io.omerta.sim.network.protocol;
 
-import io.omerta.protocol.language.model.VariableModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.Instance;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Value;
 import java.util.Arrays;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** One machine of a session, with what its node keeps for it: all of it durable, but for the timers. */
 final class Member {
@@ -58,18 +54,6 @@ final class Member {
 
     String role() {
         return machine.model().name();
-    }
-
-    /** By name, since what a liar runs may keep it at another place; null if it has none of that name. */
-    @Nullable
-    Value variable(String name) {
-        List<VariableModel> variables = machine.model().variables();
-        for (int i = 0; i < variables.size(); i++) {
-            if (variables.get(i).name().equals(name)) {
-                return configuration.variable(i);
-            }
-        }
-        return null;
     }
 
     void is(Configuration next) {

@@ -77,8 +77,9 @@ final class SessionWatch implements NodeLifecycle {
         this.population = population;
         this.book = new SessionBook(population.nodes());
         this.checks = properties.all().toArray(SessionCheck[]::new);
-        this.watchers = new ArrayList<>(List.of(marks, locks, proofs, times, underWay));
         this.counters = List.of(marks, locks, times, underWay);
+        this.watchers = new ArrayList<>(counters);
+        this.watchers.add(proofs);
         this.watchers.addAll(properties.all());
         this.showsAll = properties.showsAll();
         this.marks = marks;
