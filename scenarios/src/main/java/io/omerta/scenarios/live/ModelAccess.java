@@ -1,10 +1,12 @@
 package io.omerta.scenarios.live;
 
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.sim.agents.llm.Budget;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.Conversations.Mode;
 import io.omerta.sim.agents.llm.HttpPort;
 import io.omerta.sim.agents.llm.LlmMind;
+import io.omerta.sim.agents.llm.ModelSettings.Prices;
 import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.agents.node.AgentsSpec;
@@ -56,10 +58,24 @@ public final class ModelAccess implements Conversations.Outside {
                             + ", which is " + (key == null ? "not set" : "empty")
                             + "; set it, or replay a recording with --set agents.conversations.mode=replay");
                 }
+                refuseUnpriced(member.name(), llm, rules.budget());
                 secrets.put(variable, key.strip());
             }
         }
         return new Conversations(rules, new ModelAccess(secrets, Path.of(rules.cassette())));
+    }
+
+    /** A server that wants a key may send a bill, which a budget of dollars cannot stop while every answer counts as free. */
+    private static void refuseUnpriced(String agent, LlmMind mind, Budget.Limits ofRun) {
+        long costMicros = Math.min(ofRun.costMicros(), mind.budget().costMicros());
+        if (costMicros > 0
+                && costMicros < Long.MAX_VALUE
+                && mind.settings().prices().equals(new Prices(0, 0))) {
+            throw new InvalidInputException(
+                    "agent \"" + agent + "\" has a budget in US dollars, but its model has no prices,"
+                            + " so nothing would ever be counted; give its mind input_usd and output_usd,"
+                            + " or bound calls or tokens instead of usd");
+        }
     }
 
     @Override

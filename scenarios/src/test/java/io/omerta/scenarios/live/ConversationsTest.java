@@ -1,5 +1,6 @@
 package io.omerta.scenarios.live;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,10 +11,14 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.agents.decision.Argument;
 import io.omerta.sim.agents.decision.Decision;
 import io.omerta.sim.agents.decision.DecisionModel;
+import io.omerta.sim.agents.decision.Mind.Evidence;
 import io.omerta.sim.agents.decision.NoDecisionException;
 import io.omerta.sim.agents.decision.UndecidedException;
+import io.omerta.sim.agents.llm.Budget;
 import io.omerta.sim.agents.llm.Conversations.Mode;
 import io.omerta.sim.agents.llm.LlmMind;
+import io.omerta.sim.agents.llm.ModelSettings;
+import io.omerta.sim.agents.llm.ModelSettings.Prices;
 import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.agents.llm.UnusableModelException;
 import java.io.IOException;
@@ -152,6 +157,24 @@ class ConversationsTest {
                         () -> ModelAccess.open(Minds.agents(Mode.LIVE, mind, "", List.of()), variable -> null))
                 .getMessage();
         assertTrue(String.valueOf(message).contains("in the environment variable SOME_KEY, which is not set"), message);
+    }
+
+    @Test
+    void aBudgetOfDollarsThatNothingWouldCountAgainstIsRefusedBeforeTheRun() {
+        ModelSettings priced = mind(true).settings();
+        ModelSettings free = new ModelSettings(
+                priced.api(), priced.baseUrl(), "model", priced.keyVariable(), 100, null, 1, 1, new Prices(0, 0));
+        Budget.Limits dollar = new Budget.Limits(Long.MAX_VALUE, Long.MAX_VALUE, 1_000_000);
+
+        assertDoesNotThrow(() -> open(priced, dollar));
+        assertDoesNotThrow(() -> open(free, Budget.Limits.NONE));
+        String message = assertThrows(InvalidInputException.class, () -> open(free, dollar))
+                .getMessage();
+        assertTrue(String.valueOf(message).contains("give its mind input_usd and output_usd"), message);
+    }
+
+    private static void open(ModelSettings settings, Budget.Limits budget) {
+        Minds.conversations(Mode.LIVE, new LlmMind("Do nothing.", settings, budget, Evidence.LIVE), "", List.of());
     }
 
     @Test
