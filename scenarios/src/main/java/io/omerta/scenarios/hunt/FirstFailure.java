@@ -6,7 +6,10 @@ import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.random.RandomStreams;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The first replication of a scenario that violates something, as a scenario of its own. */
@@ -26,6 +29,8 @@ public final class FirstFailure {
      * @return null if none fails within the budget
      */
     public static @Nullable Failing of(Scenario scenario, Path directory, @Nullable String property, Trials trials) {
+        // What is expected of any one replication fails only if it fails in all.
+        Map<String, Failing> inAll = new LinkedHashMap<>();
         for (int replication = 0; replication < scenario.replications(); replication++) {
             long seed = RandomStreams.replicationSeed(scenario.seed(), replication);
             ScenarioDraft draft = alone(scenario.of(seed), directory).with("seed", Long.toString(seed));
@@ -34,15 +39,30 @@ public final class FirstFailure {
                 if (trials.budget().isSpent()) {
                     return null;
                 }
+                inAll.clear();
                 continue;
             }
+            inAll.keySet().removeIf(id -> trial.of(id) == null);
             for (Trial.Violation violation : trial.violated()) {
                 if (property == null || named(property).equals(violation.id())) {
-                    return new Failing(expectingOnly(draft, violation.id()), violation, trial.events());
+                    Failing failing = new Failing(expectingOnly(draft, violation.id()), violation, trial.events());
+                    if (!isOfAny(draft, violation.id())) {
+                        return failing;
+                    }
+                    if (replication == 0) {
+                        inAll.put(violation.id(), failing);
+                    }
                 }
             }
         }
-        return null;
+        return inAll.values().stream().findFirst().orElse(null);
+    }
+
+    private static boolean isOfAny(ScenarioDraft draft, String property) {
+        return IntStream.range(0, draft.length("expect"))
+                .mapToObj(i -> "expect[" + i + "]")
+                .anyMatch(place ->
+                        property.equals(draft.value(place + ".id")) && "any".equals(draft.value(place + ".over")));
     }
 
     /** One replication of a scenario, with all that it is made of and expects. */
@@ -125,6 +145,9 @@ public final class FirstFailure {
     }
 
     static boolean wantsSomething(Expectation expectation) {
+        if (expectation.over() == Expectation.Over.ANY) {
+            return true;
+        }
         Expectation.Target target = expectation.target();
         boolean needsMore = expectation.atLeast() != null && expectation.atLeast() > 0
                 || target != null

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.hunt;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -9,10 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.Runs;
 import io.omerta.scenarios.run.UnmeasuredMetric;
 import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -253,6 +256,24 @@ class HuntTest {
         assertTrue(Hunt.hasPrey(attacked));
         assertEquals(found, violated(hunt(attacked, 1).failing()));
         assertEquals(found, violated(FirstFailure.of(attacked, Path.of(""), property, trials(1))));
+    }
+
+    @Test
+    void whatIsExpectedOfAnyReplicationFailsOnlyIfItFailsInAll() {
+        String few = "workload={type: gossip, messages: 1, fanout: 2}";
+        DoubleSummaryStatistics sent = Runs.run(scenario(few, "replications=6")).result().metrics().stream()
+                .filter(metric -> metric.name().equals("network.sent"))
+                .flatMap(metric -> metric.perReplication().stream())
+                .mapToDouble(Double::doubleValue)
+                .summaryStatistics();
+        String expect = "expect=[{id: quiet, metric: network.sent, over: any, at_most: ";
+        Scenario once = scenario(few, "replications=6", expect + sent.getMin() + "}]");
+        Scenario never = scenario(few, "replications=6", expect + (sent.getMin() - 1) + "}]");
+
+        assertTrue(sent.getMin() < sent.getMax(), "replications differ");
+        assertEquals("nothing", violated(FirstFailure.of(once, Path.of(""), null, trials(6))));
+        assertEquals("quiet", violated(FirstFailure.of(never, Path.of(""), null, trials(6))));
+        assertFalse(Hunt.hasPrey(once));
     }
 
     private static String violated(@Nullable Failing failing) {

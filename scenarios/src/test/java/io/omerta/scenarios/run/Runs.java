@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Small scenarios and what it takes to run them. */
-final class Runs {
+public final class Runs {
     /** About six thousand events a replication: several marks, and quick. */
     static final String GOSSIP =
             """
@@ -57,7 +57,7 @@ final class Runs {
         return metrics(outcome);
     }
 
-    static RunOutcome run(Scenario scenario) {
+    public static RunOutcome run(Scenario scenario) {
         return run(scenario, new CancellationToken(), variant -> ScenarioReplication.UNWATCHED);
     }
 
