@@ -68,12 +68,14 @@ final class AttackJudgement {
                 .map(this::verdict)
                 .map(AttackJudgement::ofHappening)
                 .toList();
-        List<Verdict> resisted = attack.resisted().stream().map(this::verdict).toList();
         boolean tookPlace = happened.stream().allMatch(verdict -> verdict.outcome() == Outcome.HELD);
         // What goes wrong without an attack is no success of it.
         BitSet successes = tookPlace ? successes() : new BitSet();
         BitSet exercised = exercised();
         exercised.or(successes);
+        List<Verdict> resisted = attack.resisted().stream()
+                .map(claim -> tookPlace ? verdict(claim, exercised) : verdict(claim))
+                .toList();
         Occurrences succeeded = tookPlace && isToldBySeeds(resisted)
                 ? new Occurrences(successes.cardinality(), telling(exercised, successes))
                 : new Occurrences(0, 0);
@@ -112,6 +114,20 @@ final class AttackJudgement {
                 .map(resisted::get)
                 .toList();
         return !ofSeeds.isEmpty() && worst(ofSeeds) == worst(resisted);
+    }
+
+    /** Replications without an attack water a mean or a rate down: it has to hold without them too. */
+    private Verdict verdict(Claim claim, BitSet exercised) {
+        Verdict ofAll = verdict(claim);
+        if (!(claim instanceof Measured measured)
+                || measured.expectation().over() == Over.EVERY
+                || ofAll.outcome() == Outcome.VIOLATED
+                || exercised.isEmpty()
+                || exercised.cardinality() == findings.size()) {
+            return ofAll;
+        }
+        Verdict ofAttacks = expectations.among(exercised).of(measured.expectation());
+        return ofAttacks.outcome() == Outcome.HELD ? ofAll : ofAttacks;
     }
 
     private Verdict verdict(Claim claim) {

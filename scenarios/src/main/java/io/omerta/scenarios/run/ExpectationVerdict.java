@@ -9,10 +9,12 @@ import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.stats.MeanInterval;
+import io.omerta.sim.stats.ReplicationSummary;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares what was measured with what a scenario expects. */
 final class ExpectationVerdict {
+    private final Map<String, Metric> metrics;
     private final ExpectedRanges expected;
     private final List<ReplicationTrace> replications;
     private final LongFunction<String> replay;
@@ -37,10 +40,25 @@ final class ExpectationVerdict {
             List<ReplicationTrace> replications,
             LongFunction<String> replay,
             double level) {
+        this.metrics = metrics;
         this.expected = new ExpectedRanges(metrics);
         this.replications = replications;
         this.replay = replay;
         this.level = level;
+    }
+
+    /** Judges by some of the replications alone. */
+    ExpectationVerdict among(BitSet some) {
+        Map<String, Metric> narrowed = new LinkedHashMap<>();
+        metrics.forEach((name, metric) -> {
+            List<Double> values =
+                    some.stream().mapToObj(metric.perReplication()::get).toList();
+            Estimate estimate = ReplicationSummary.estimate(
+                    values.stream().mapToDouble(Double::doubleValue).toArray(), level);
+            narrowed.put(name, new Metric(metric.name(), metric.label(), metric.unit(), values, estimate));
+        });
+        return new ExpectationVerdict(
+                narrowed, some.stream().mapToObj(replications::get).toList(), replay, level);
     }
 
     /** Whether a statement is true or false of each replication, and not of their mean. */
@@ -246,7 +264,7 @@ final class ExpectationVerdict {
                         ? measured
                         : measured + "; observed in " + (all - missing) + " of " + all + " replications",
                 named
-                        ? "replication " + replication + ", seed "
+                        ? "replication " + replications.get(replication).index() + ", seed "
                                 + replications.get(replication).seed()
                         : "",
                 named ? replay.apply(replications.get(replication).seed()) : "");

@@ -294,7 +294,8 @@ public final class ScenarioRun {
     private List<Verdict> verdicts(Part part, Study study, List<Metric> metrics) {
         LongFunction<String> replay = seed -> context.command().ofReplication(part.variant(), seed);
         List<Verdict> verdicts = new ArrayList<>(study.verdicts(replay));
-        verdicts.addAll(PluginCheck.of(part.scenario(), part.findings()));
+        List<Verdict> ofPlugins = PluginCheck.of(part.scenario(), part.findings());
+        verdicts.addAll(ofPlugins);
         ExpectationVerdict expectations = new ExpectationVerdict(
                 byName(metrics),
                 part.findings().stream().map(ReplicationFindings::trace).toList(),
@@ -306,7 +307,8 @@ public final class ScenarioRun {
                 AttackTrial trial = attack(attack, part, verdicts, expectations, replay);
                 attacks.add(trial);
                 // A variant without a defence may break what the defence is there for.
-                verdicts.removeIf(verdict -> trial.isControl() && verdict.outcome() == Outcome.VIOLATED);
+                verdicts.removeIf(verdict ->
+                        trial.isControl() && verdict.outcome() == Outcome.VIOLATED && !ofPlugins.contains(verdict));
                 verdicts.addAll(trial.verdicts());
             }
             for (Expectation expectation : part.scenario().expectations()) {

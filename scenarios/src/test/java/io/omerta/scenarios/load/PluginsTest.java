@@ -126,6 +126,32 @@ class PluginsTest {
                 "(network.kernel().now() > 2000000000L ? 1 / 0 : 5)|/ by zero"
             })
     void aModelThatGoesWrongIsNamed(String gap, String message) throws IOException {
+        String said = saidOfBeats(gap, "");
+
+        assertTrue(said.contains(message), said);
+    }
+
+    @Test
+    void aControlDoesNotExcuseAModelThatCannotBeRepeated() throws IOException {
+        String said = saidOfBeats(
+                "network.nodes() == 3 ? System.nanoTime() % 1000000 : 0",
+                """
+                variants: [{name: defended}, {name: open, set: {network.nodes: 3}}]
+                attack:
+                  id: A1
+                  attacker: nobody
+                  idea: None.
+                  defence: None.
+                  happened: [{metric: run.events, at_least: 1}]
+                  resisted: [{metric: run.events, at_least: 1}]
+                  controls: [{variant: open, without: anything}]
+                """);
+
+        assertTrue(said.contains("another trace the second time"), said);
+    }
+
+    /** @param gap expression in Java for the nanoseconds by which beats are late */
+    private String saidOfBeats(String gap, String more) throws IOException {
         Files.writeString(
                 folder.resolve("Wrong.java"),
                 kinds("Wrong", "wrong", "ModelledWorkload.of(\"wrong\", context -> new Beat(context.network()))")
@@ -157,16 +183,15 @@ class PluginsTest {
                         }
                         """
                                 .replace("GAP", gap));
-        Path file = Files.writeString(folder.resolve("wrong.yaml"), text("Wrong.java", "wrong") + "replications: 2\n");
-        String said;
+        Path file = Files.writeString(
+                folder.resolve("wrong.yaml"), text("Wrong.java", "wrong") + "replications: 2\n" + more);
         try {
-            said = ScenarioFile.run(file).verdicts().stream()
+            return ScenarioFile.run(file).verdicts().stream()
                     .map(Verdict::measured)
                     .collect(Collectors.joining("; "));
         } catch (FailedRun failure) {
-            said = String.valueOf(failure.getMessage());
+            return String.valueOf(failure.getMessage());
         }
-        assertTrue(said.contains(message), said);
     }
 
     private Scenario load(String plugins, String workload) {

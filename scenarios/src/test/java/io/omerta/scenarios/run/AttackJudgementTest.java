@@ -108,6 +108,26 @@ class AttackJudgementTest {
         assertEquals(new Occurrences(0, observed), outcome.attacks().get(0).succeeded());
     }
 
+    @Test
+    void seedsWithoutAnAttackDoNotCarryAMean() {
+        String few = "workload={type: gossip, messages: 1, fanout: 2}";
+        double mean = run(few).result().metrics().stream()
+                .filter(metric -> metric.name().equals("defended/gossip.coverage"))
+                .findFirst()
+                .orElseThrow()
+                .estimate()
+                .value();
+
+        RunOutcome outcome = run(
+                few,
+                "attack.happened[0]={metric: gossip.coverage, over: any, at_most: " + (mean - 0.002) + "}",
+                "attack.resisted[0]={id: heard, metric: gossip.coverage, at_least: " + (mean - 0.001) + "}");
+
+        long tookPlace = outcome.attacks().get(0).tookPlace().times();
+        assertTrue(tookPlace > 0 && tookPlace < 4, "some rumours get less far than others");
+        assertEquals(Outcome.VIOLATED, verdict(outcome, "defended/heard").outcome());
+    }
+
     private static RunOutcome run(String... overrides) {
         return Runs.run(Runs.scenario(SILENCE, overrides));
     }

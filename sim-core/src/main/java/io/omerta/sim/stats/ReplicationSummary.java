@@ -39,7 +39,7 @@ public final class ReplicationSummary {
     }
 
     /** The mean with its interval; an exact one for the share of replications in which something was so. */
-    private static Estimate estimate(double[] values, double level) {
+    public static Estimate estimate(double[] values, double level) {
         double[] present = Observations.present(values);
         return ProportionInterval.isOfTrials(present)
                 ? ProportionInterval.clopperPearson(
