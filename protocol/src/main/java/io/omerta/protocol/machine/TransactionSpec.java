@@ -118,8 +118,14 @@ public final class TransactionSpec {
 
     private static Map<String, Value> parameters(ProtocolModel model, Map<String, Value> overrides) {
         Map<String, Value> values = new LinkedHashMap<>();
+        Map<String, String> followed = new LinkedHashMap<>();
+        model.parameters().forEach(parameter -> followed.put(parameter.name(), parameter.follows()));
         for (ParameterModel parameter : model.parameters()) {
-            Value override = overrides.get(parameter.name());
+            String source = parameter.name();
+            while (!source.isEmpty() && !overrides.containsKey(source)) {
+                source = followed.getOrDefault(source, "");
+            }
+            Value override = overrides.get(source);
             values.put(parameter.name(), override == null ? parameter.value() : checked(parameter, override));
         }
         for (String name : overrides.keySet()) {

@@ -204,7 +204,7 @@ final class BuiltinCalls {
     /** Takes {@code chain}, or where admitted the encoded blocks of another chain. */
     private void chain(BuiltinArguments arguments, boolean orSegment) {
         String what = arguments.nextNamed();
-        Term argument = arguments.any(null);
+        Term argument = arguments.any(Special.CHAIN);
         boolean fits = argument.type() == Special.CHAIN || (orSegment && argument.type() == BYTES);
         if (!fits) {
             arguments.misfit(argument, what + (orSegment ? " is `chain` or bytes" : " is `chain`"));

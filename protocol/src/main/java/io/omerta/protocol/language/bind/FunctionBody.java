@@ -63,6 +63,13 @@ final class FunctionBody implements Statement.Visitor<Void> {
             bindOnce();
             passes++;
         } while (widened && passes < MAX_PASSES);
+        if (widened) {
+            log.add(
+                    Code.E27,
+                    function.name().span(),
+                    "the types of the variables of `" + function.name() + "` keep growing from one assignment to the"
+                            + " next; give each a first value of its final type");
+        }
         if (!checkReturns(function.body().items())) {
             log.add(
                     Code.E28,

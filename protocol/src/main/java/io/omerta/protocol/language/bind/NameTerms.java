@@ -39,6 +39,13 @@ final class NameTerms {
 
     Term name(Expression.NameReference reference, @Nullable Type hint) {
         Term term = value(reference.name(), reference.span());
+        if (term instanceof Term.OwnChain && hint != Special.CHAIN) {
+            log.add(
+                    Code.E27,
+                    reference.span(),
+                    "`chain` is no value; only functions of chains take it, such as `CHAIN_HEAD(chain)`");
+            return Conversions.unknown(reference.span());
+        }
         return term == null ? member(reference, hint) : term;
     }
 

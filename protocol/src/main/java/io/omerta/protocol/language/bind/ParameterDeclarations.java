@@ -85,7 +85,10 @@ final class ParameterDeclarations {
                 value.value(),
                 unit == null ? "" : unit.text(),
                 TypeDeclarations.text(parameter.description()),
-                parameter.name().span());
+                parameter.name().span(),
+                parameter.value() instanceof Expression.NameReference other && models.containsKey(other.name())
+                        ? other.name()
+                        : "");
     }
 
     private Optional<Typed> named(Expression.NameReference reference) {

@@ -13,6 +13,7 @@ import io.omerta.protocol.language.source.Diagnostic;
 import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.language.tree.Expression;
 import io.omerta.protocol.language.tree.StructEntry;
+import io.omerta.protocol.language.tree.Subexpressions;
 import io.omerta.protocol.wire.ValueMap;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -96,7 +97,24 @@ final class RecordTerms {
         inSpread = true;
         Term from = expressions.bind(value);
         inSpread = false;
+        if (from.type() instanceof Type.RecordOf type && type.record().fields().size() > 1 && drawsRandomBytes(value)) {
+            log.add(
+                    Code.S11,
+                    value.span(),
+                    "each field would draw other random bytes; assign this value to a variable, and spread that");
+            return Conversions.unknown(value.span());
+        }
         return from;
+    }
+
+    private static boolean drawsRandomBytes(Expression value) {
+        List<Builtin> called = new ArrayList<>();
+        Subexpressions.walk(value, part -> {
+            if (part instanceof Expression.Call call && call.callee() instanceof Expression.NameReference name) {
+                Builtin.named(name.name()).ifPresent(called::add);
+            }
+        });
+        return called.contains(Builtin.RANDOM_BYTES);
     }
 
     private static boolean isPath(Expression expression) {

@@ -87,10 +87,10 @@ final class Scope {
         return locals.keySet();
     }
 
-    /** Adds a local that stays. */
+    /** Adds a local that stays, at a place that no lambda has used: it is {@code null} until it is assigned. */
     Local declare(String name, Type type, Span span) {
-        Local local = new Local(name, next++, type, span);
-        size = Math.max(size, next);
+        Local local = new Local(name, size++, type, span);
+        next = size;
         locals.put(name, local);
         assignedLater.remove(name);
         return local;

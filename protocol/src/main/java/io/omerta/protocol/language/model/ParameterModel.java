@@ -9,5 +9,12 @@ import io.omerta.protocol.wire.Value;
  * @param value of the type; a duration is an integer of milliseconds
  * @param unit as written, possibly empty
  * @param description for people, possibly empty
+ * @param follows name of the parameter whose value it has, also if that is replaced; or empty
  */
-public record ParameterModel(String name, Type type, Value value, String unit, String description, Span span) {}
+public record ParameterModel(
+        String name, Type type, Value value, String unit, String description, Span span, String follows) {
+    /** One with a value of its own. */
+    public ParameterModel(String name, Type type, Value value, String unit, String description, Span span) {
+        this(name, type, value, unit, description, span, "");
+    }
+}

@@ -222,7 +222,7 @@ class ModelTest {
     }
 
     @Test
-    void localsAreParametersThenVariablesThenWhatLambdasAdd() {
+    void variablesTakeNoPlaceThatALambdaHasUsed() {
         FunctionModel function = function(
                 """
                 function F(xs list<uint>) -> uint (
@@ -232,10 +232,10 @@ class ModelTest {
                   RETURN b
                 )
                 """);
-        assertEquals(4, function.locals());
+        assertEquals(6, function.locals());
         StatementModel.ForEach loop =
                 assertInstanceOf(StatementModel.ForEach.class, function.body().get(2));
-        assertEquals(3, loop.local());
+        assertEquals(5, loop.local());
     }
 
     @Test

@@ -1,8 +1,10 @@
 package io.omerta.protocol.language.check;
 
 import io.omerta.protocol.language.source.Code;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Types that do not fit, and arithmetic that is doubtful. */
 class TypeCodesTest {
@@ -60,7 +62,7 @@ class TypeCodesTest {
                     ACTION     | count = «count»[0]                                                        | only lists and maps have elements `[...]`, but this is uint
                     ACTION     | count = count.«amount»                                                    | only structs, messages and blocks have fields, but `count` is uint
                     ACTION     | ok = «x» => x                                                             | a function `x => ...` is no value; it can only be an argument of functions such as MAP and FILTER
-                    ACTION     | seller = «chain»                                                          | the variable `seller` is peer_id, but this is chain
+                    ACTION     | seller = «chain»                                                          | `chain` is no value; only functions of chains take it, such as `CHAIN_HEAD(chain)`
                     ACTION     | terms = terms.[«reason_of»]                                               | which field is meant must be known before the protocol runs; write its name in quotes, or `.name`
                     ACTION     | count = «99999999999999999999»                                            | `99999999999999999999` does not fit into 64 bits; integers go to 9223372036854775807, fractions to 9223372036854.775807
                     ACTION     | ok = SHARE == «0.1234567»                                                 | `0.1234567` has more than 6 decimals; a fraction counts millionths
@@ -143,5 +145,42 @@ class TypeCodesTest {
                     """)
     void w12DoubtsFractionsOfMoneyAndHashes(Example.Place place, String example, String message) {
         Example.of(place, example).assertTold(Code.W12, message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ok = HASH(«chain») == HASH(null)", "ok = «chain» == null", "ok = LENGTH([«chain»]) == 1"})
+    void theOwnChainIsNoValue(String action) {
+        Example.of(Example.Place.ACTION, action)
+                .assertTold(
+                        Code.E27, "`chain` is no value; only functions of chains take it, such as `CHAIN_HEAD(chain)`");
+    }
+
+    @Test
+    void whatIsSpreadDrawsNoRandomBytes() {
+        Example.of(
+                        Example.Place.ACTION,
+                        "terms = { ...«FIRST([terms], { amount LENGTH(RANDOM_BYTES(8)), note null })» }")
+                .assertTold(
+                        Code.S11,
+                        "each field would draw other random bytes; assign this value to a variable, and spread that");
+    }
+
+    /** A negative number reaches one more variable in each round; the last would be returned as a `uint`. */
+    @Test
+    void typesOfVariablesThatDoNotSettleAreTold() {
+        StringBuilder zeros = new StringBuilder();
+        StringBuilder shifts = new StringBuilder();
+        for (int i = 0; i < 10; i++) {
+            zeros.append(" v" + i + " = 0");
+            shifts.append(" v" + i + " = " + (i == 9 ? "-1" : "v" + (i + 1)));
+        }
+        Example.of(
+                        Example.Place.FILE,
+                        "function «SHIFTED»(xs list<uint>) -> uint (" + zeros + " FOR x IN xs (" + shifts
+                                + " ) RETURN v0 )")
+                .assertTold(
+                        Code.E27,
+                        "the types of the variables of `SHIFTED` keep growing from one assignment to the next; give"
+                                + " each a first value of its final type");
     }
 }
