@@ -56,6 +56,9 @@ final class ActorGraph {
     /** For each state, bits of the messages whose arrival in it does not come to the same as arriving later. */
     private final long[] minded;
 
+    /** Bits of the messages that some state ignores although a later one awaits them. */
+    private long ignoredEarly;
+
     /** Bits of the messages that the role receives. */
     final long received;
 
@@ -166,7 +169,9 @@ final class ActorGraph {
         }
         for (DeferralModel deferral : actor.deferrals()) {
             boolean ignored = deferral.kind() == DeferralKind.IGNORE;
-            minded[deferral.state()] |= ignored ? bit(deferral.message()) & awaited[deferral.state()] : 0;
+            long lost = ignored ? bit(deferral.message()) & awaited[deferral.state()] : 0;
+            minded[deferral.state()] |= lost;
+            ignoredEarly |= lost;
         }
     }
 
@@ -182,5 +187,10 @@ final class ActorGraph {
     /** Bits of the messages whose arrival in a state does not come to the same as arriving in a later one. */
     long minded(int state) {
         return minded[state];
+    }
+
+    /** The same where a message cannot always stay in flight until a state that would ignore it has been left. */
+    long mindedInHaste(int state) {
+        return minded[state] | (awaited[state] & ignoredEarly);
     }
 }

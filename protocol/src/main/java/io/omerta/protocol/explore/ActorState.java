@@ -35,6 +35,9 @@ final class ActorState {
     /** Random draws so far. */
     final int drawn;
 
+    /** A time at which the member can be like this: the clock when it first was. */
+    final long seenMillis;
+
     /** By kind and number of the input. */
     final ReactionTable reactions = new ReactionTable();
 
@@ -58,6 +61,7 @@ final class ActorState {
             Member member,
             Configuration configuration,
             int drawn,
+            long seenMillis,
             long waiting,
             @Nullable ActorGraph graph) {
         this.number = number;
@@ -71,6 +75,7 @@ final class ActorState {
         this.awaited = graph == null ? 0 : graph.awaited(state);
         this.instance = new Instance(member.peer(), configuration);
         this.drawn = drawn;
+        this.seenMillis = seenMillis;
     }
 
     StateModel state() {

@@ -9,6 +9,7 @@ import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.StructuralHash;
+import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.TypedCodec;
 import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
@@ -98,7 +99,24 @@ final class Adversary {
             codec = new TypedCodec(field.name(), field.descriptor());
             usual.addAll(domains.of(field.name(), field.type()));
         }
+        if (field.optional()) {
+            usual.add(Value.Absent.INSTANCE);
+        }
         return new Blank(codec, usual.stream().map(knowledge::number).toList(), new BitSet(), new BitSet());
+    }
+
+    /** A row for each value that a liar has for a field before it has learnt anything: liar, message, place, value. */
+    List<List<Value>> offered() {
+        List<List<Value>> rows = new ArrayList<>();
+        for (Form form : forms) {
+            Text message = new Text(form.message().name());
+            for (int place = 0; place < form.blanks().size(); place++) {
+                for (int value : form.blanks().get(place).usual()) {
+                    rows.add(List.of(form.liar().peer(), message, new Value.Int(place), knowledge.value(value)));
+                }
+            }
+        }
+        return rows;
     }
 
     /** Every message that a byzantine member can send. Never written to. */

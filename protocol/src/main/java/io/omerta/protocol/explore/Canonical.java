@@ -2,12 +2,15 @@ package io.omerta.protocol.explore;
 
 import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.StructuralHash;
+import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Recognises states that are equal but for the order of lists that nobody looks at, and for which of several
@@ -28,6 +31,7 @@ final class Canonical {
 
     /**
      * @param named members that differ from others of their role because somebody has named them
+     * @param offered rows of the values that hosts and liars can choose from
      * @param ticks whether timers are due at certain times, which are kept by member
      */
     Canonical(
@@ -37,21 +41,26 @@ final class Canonical {
             ListOrder order,
             List<Call> calls,
             List<Member> named,
+            List<List<Value>> offered,
             boolean ordered,
             boolean ticks) {
         this.calls = calls;
         this.ordered = ordered;
         this.hashes = hashes;
         this.reactions = reactions;
-        this.classes = ticks || order.comparesIdentities() ? List.of() : classes(session, named, order.usesSession());
+        this.classes =
+                ticks || order.comparesIdentities() ? List.of() : classes(session, named, offered, order.usesSession());
     }
 
-    private static List<int[]> classes(Session session, List<Member> named, boolean usesSession) {
-        Map<String, List<Member>> alike = new LinkedHashMap<>();
+    private List<int[]> classes(Session session, List<Member> named, List<List<Value>> offered, boolean usesSession) {
+        Map<Member, List<Member>> alike = new LinkedHashMap<>();
         for (Member member : session.members()) {
             if (!named.contains(member) && !(usesSession && member.place() == 0)) {
-                alike.computeIfAbsent(member.role() + (member.byzantine() ? "!" : ""), key -> new ArrayList<>())
-                        .add(member);
+                Member first = alike.keySet().stream()
+                        .filter(other -> areAlike(member, other, offered))
+                        .findFirst()
+                        .orElse(member);
+                alike.computeIfAbsent(first, key -> new ArrayList<>()).add(member);
             }
         }
         List<int[]> classes = new ArrayList<>();
@@ -61,6 +70,21 @@ final class Canonical {
             }
         }
         return classes;
+    }
+
+    /** What is offered may favour one of a role: as the first of a list whose order matters, or in the usual struct. */
+    private boolean areAlike(Member one, Member other, List<List<Value>> offered) {
+        if (!one.role().equals(other.role()) || one.byzantine() != other.byzantine()) {
+            return false;
+        }
+        long exchanged = Naming.with(Naming.with(Naming.OWN, one.place(), other.place()), other.place(), one.place());
+        return rows(offered, exchanged).equals(rows(offered, Naming.OWN));
+    }
+
+    private Set<Fingerprint> rows(List<List<Value>> offered, long naming) {
+        Set<Fingerprint> rows = new LinkedHashSet<>();
+        offered.forEach(row -> rows.add(hashes.of(row, naming)));
+        return rows;
     }
 
     /** Whether anybody can be exchanged for anybody; if not, {@link StateSums} tell the same states apart. */

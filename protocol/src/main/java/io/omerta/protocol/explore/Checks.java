@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ final class Checks {
     private final Visibility visibility;
     private final List<String> punctual;
     private final boolean called;
+    private final long firstDeadlineMillis;
 
     /** What the invariants of all members see, where they have been found to hold. */
     private final VisitedStates held = new VisitedStates();
@@ -49,7 +51,7 @@ final class Checks {
 
     /**
      * @param punctual parameters whose timeouts no honest member may run into
-     * @param called whether hosts may call anything, without which nothing has begun
+     * @param called whether nothing begins until a host calls
      */
     Checks(
             Session session,
@@ -80,6 +82,10 @@ final class Checks {
                 .filter(property -> property.model().deadline() == null)
                 .forEach(property -> names.add(name(property)));
         eventualities.forEach(property -> names.add(name(property)));
+        this.firstDeadlineMillis = eventualities.stream()
+                .mapToLong(PropertySpec::deadlineMillis)
+                .min()
+                .orElse(Due.NEVER);
     }
 
     /** Names of all properties. */
@@ -157,14 +163,24 @@ final class Checks {
         if (violation == null && !ofAll.isEmpty()) {
             violation = checkTogether(state);
         }
-        if (violation == null && state.due != null && state.letters.length == 0) {
-            violation = overdue(state, state.due.next() - Domains.NOW_MILLIS);
+        if (violation == null && isPastDeadline(state)) {
+            violation = overdue(state, lastsUntilMillis(state));
         }
         if (violation != null || !state.isQuiet()) {
             return violation;
         }
         Violation stuck = stuck(state);
         return stuck == null && (state.called != 0 || !called) ? first(eventualities, instances(state)) : stuck;
+    }
+
+    private boolean isPastDeadline(SystemState state) {
+        return state.due != null && firstDeadlineMillis < lastsUntilMillis(state);
+    }
+
+    /** Since the session began. The clock goes on only when no letter is in flight. */
+    private static long lastsUntilMillis(SystemState state) {
+        Due due = Objects.requireNonNull(state.due);
+        return (state.letters.length == 0 ? due.next() : due.nowMillis()) - Domains.NOW_MILLIS;
     }
 
     /**
@@ -215,6 +231,7 @@ final class Checks {
      */
     boolean isKnownToHold(SystemState before, Reaction reaction) {
         return reaction.next().sound
+                && !isPastDeadline(before)
                 && (ofAll.isEmpty()
                         || !visibility.isVisible(reaction)
                         || held.number(seen(before, reaction.next())) != VisitedStates.ABSENT);
@@ -243,7 +260,7 @@ final class Checks {
 
     private @Nullable Violation stuck(SystemState state) {
         for (ActorState actor : state.actors) {
-            if (!actor.member.byzantine() && !timeouts.isAtRest(actor)) {
+            if (!actor.member.byzantine() && !TimeoutLiveness.isAtRest(actor)) {
                 return new Violation(
                         NO_DEADLOCK,
                         actor.member + " is stuck in " + actor.state().name()

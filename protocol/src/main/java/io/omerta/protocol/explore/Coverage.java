@@ -65,6 +65,16 @@ final class Coverage {
             reached[transition.from()] = true;
         }
         reached[reaction.next().state] = true;
+        ActorState next = reaction.next();
+        if (next.state != reaction.before().state
+                && !next.member.byzantine()
+                && !next.hasArmedTimer()
+                && !TimeoutLiveness.isAtRest(next)) {
+            noticeAlways(
+                    reaction,
+                    role + " has no timer in " + next.state().name()
+                            + ": it is stuck if messages are lost, see --drops");
+        }
         if (reaction.notAwaited() != null) {
             noticeAlways(
                     reaction,

@@ -1,6 +1,12 @@
 package io.omerta.protocol.explore;
 
+import io.omerta.protocol.language.model.ActorModel;
+import io.omerta.protocol.language.model.EventModel;
+import io.omerta.protocol.language.model.TransitionModel;
+import io.omerta.protocol.language.source.Spelling;
 import io.omerta.protocol.machine.Reasons;
+import io.omerta.protocol.wire.Text;
+import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +26,7 @@ public final class Explorer {
     /** Members that are treated otherwise than others of their role. */
     private final List<Member> named;
 
+    private final HostAnswers host;
     private final ActorGraphs graphs;
     private final Reactions reactions;
     private final Adversary adversary;
@@ -31,20 +38,21 @@ public final class Explorer {
     /** @throws IllegalArgumentException if the setup does not fit the transaction; its message is for people */
     public Explorer(Setup setup) {
         this.setup = setup;
+        requireTimeouts(setup);
         this.session = new Session(setup.transaction(), setup.instances(), setup.byzantine(), terms);
         Domains domains = new Domains(session, terms);
         this.values = new ValueText(session, terms);
         CallText callText = new CallText(session, domains, values);
         this.calls = callText.calls(setup.calls());
         this.named = callText.isCut() ? session.members() : named(session, setup);
-        HostAnswers host = new HostAnswers(setup.transaction().model(), session, terms, domains, setup.answers());
+        this.host = new HostAnswers(setup.transaction().model(), session, terms, domains, setup.answers());
         this.graphs = new ActorGraphs(setup.transaction().model());
         this.reactions =
                 new Reactions(session, terms, host, setup.transaction().model().messages(), graphs);
         this.adversary = new Adversary(
                 session, terms, domains, reactions, setup.transaction().model().messages());
         this.timeouts = new TimeoutLiveness(reactions);
-        this.visibility = new Visibility(setup.transaction());
+        this.visibility = new Visibility(setup.transaction(), setup.timers() == Setup.Timers.TICKS);
         this.text = new MoveText(session, values);
     }
 
@@ -68,7 +76,7 @@ public final class Explorer {
         Successors successors = successors();
         Checks checks = checks();
         VainLetters vain = new VainLetters(reactions, successors, reduced);
-        Arrivals arrivals = arrivals(successors, vain, reduced);
+        Arrivals arrivals = arrivals(successors, vain, faults, reduced);
         StubbornSets stubborn = reduction == Reduction.STATES_AND_ORDERS && !graphs.isEmpty()
                 ? new StubbornSets(session, graphs, calls, visibility, successors, setup)
                 : null;
@@ -174,19 +182,55 @@ public final class Explorer {
         return setup.timers() == Setup.Timers.TICKS;
     }
 
-    private Arrivals arrivals(Successors successors, VainLetters vain, boolean reduced) {
+    private Arrivals arrivals(Successors successors, VainLetters vain, Faults faults, boolean reduced) {
         TermHash hashes = null;
         if (reduced && session.members().size() <= Naming.MEMBERS_MAX) {
-            ListOrder order = new ListOrder(setup.transaction().model());
+            ListOrder order = new ListOrder(setup.transaction().model(), faults.crashes() > 0);
             hashes = new TermHash(session, terms, order);
             Canonical canonical =
-                    new Canonical(session, hashes, reactions, order, calls, named, setup.ordered(), ticks());
+                    new Canonical(session, hashes, reactions, order, calls, named, offered(), setup.ordered(), ticks());
             if (canonical.exchangesMembers()) {
                 return new Arrivals(successors, reactions, vain, canonical::fingerprint, null);
             }
         }
         StateSums sums = new StateSums(reactions, hashes, setup.ordered());
         return new Arrivals(successors, reactions, vain, sums::fingerprint, setup.ordered() ? null : sums);
+    }
+
+    /** What hosts may call and answer, and what liars may say, as rows of values. */
+    private List<List<Value>> offered() {
+        List<List<Value>> rows = new ArrayList<>(host.offered());
+        rows.addAll(adversary.offered());
+        for (Call call : calls) {
+            List<Value> row = new ArrayList<>(
+                    List.of(call.member().peer(), new Text(call.input().trigger())));
+            row.addAll(call.input().arguments());
+            rows.add(row);
+        }
+        return rows;
+    }
+
+    /** A name that no timer has would never run out, and so be said to hold. */
+    private static void requireTimeouts(Setup setup) {
+        Set<String> timeouts = new LinkedHashSet<>();
+        for (ActorModel actor : setup.transaction().model().actors()) {
+            for (TransitionModel transition : actor.transitions()) {
+                if (transition.event() instanceof EventModel.OnTimeout timeout) {
+                    timeouts.add(timeout.parameter().name());
+                }
+            }
+        }
+        for (String name : setup.punctual()) {
+            if (!timeouts.contains(name)) {
+                List<String> near = Spelling.suggest(name, timeouts);
+                throw new IllegalArgumentException("no transition waits for timeout(" + name + ")"
+                        + (near.isEmpty()
+                                ? timeouts.isEmpty()
+                                        ? "; there are no timeouts"
+                                        : "; there are " + String.join(", ", timeouts)
+                                : "; did you mean " + String.join(" or ", near) + "?"));
+            }
+        }
     }
 
     /** The members that calls and answers name. */
@@ -202,22 +246,17 @@ public final class Explorer {
     private List<Successor> beginnings(Successors successors, Faults faults) {
         List<Successor> beginnings = successors.beginnings(faults);
         for (Successor beginning : beginnings) {
-            for (ActorState actor : beginning.next().actors) {
-                timeouts.addBeginning(actor);
-            }
+            beginning.reactions().forEach(timeouts::addBeginning);
         }
         return beginnings;
     }
 
     private Checks checks() {
+        boolean awaitsCall = !calls.isEmpty()
+                && successors().beginnings(Faults.NONE).stream()
+                        .allMatch(beginning -> beginning.next().isQuiet());
         return new Checks(
-                session,
-                terms,
-                setup.transaction().properties(),
-                timeouts,
-                visibility,
-                setup.punctual(),
-                !calls.isEmpty());
+                session, terms, setup.transaction().properties(), timeouts, visibility, setup.punctual(), awaitsCall);
     }
 
     private Set<String> roles() {

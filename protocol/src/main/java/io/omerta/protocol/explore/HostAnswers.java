@@ -83,6 +83,17 @@ final class HostAnswers {
         }
     }
 
+    /** A row for each value that answers may be made from: the question, and the value. */
+    List<List<Value>> offered() {
+        List<List<Value>> rows = new ArrayList<>();
+        types.forEach((question, type) -> {
+            List<Value> few = domains.of(question, type);
+            List<Value> usual = type instanceof Type.RecordOf && !few.isEmpty() ? few.subList(0, 1) : few;
+            given.getOrDefault(question, usual).forEach(value -> rows.add(List.of(new Text(question), value)));
+        });
+        return rows;
+    }
+
     /** The answers that a host may give to a builtin; always the same for one question of one machine. */
     List<Answer> options(Member asked, Builtin builtin, List<Value> arguments) {
         String name =

@@ -41,11 +41,14 @@ final class ListOrder {
     /** For what a list is made of, what the lists are made of that it is mapped to. */
     private final Map<String, Set<String>> mapped = new LinkedHashMap<>();
 
+    private final boolean crashes;
     private boolean everything;
     private boolean comparesIdentities;
     private boolean usesSession;
 
-    ListOrder(ProtocolModel model) {
+    /** @param crashes whether a member may stop when only the first messages of a broadcast have left */
+    ListOrder(ProtocolModel model, boolean crashes) {
+        this.crashes = crashes;
         ordered.add(LISTS);
         model.functions().forEach(this::function);
         model.actors().forEach(this::actor);
@@ -55,10 +58,10 @@ final class ListOrder {
         for (CompositionModel composition : model.compositions()) {
             composition.arguments().forEach(this::outside);
         }
+        spread();
         for (ActorModel actor : model.actors()) {
             comparesIdentities |= ordered.contains(actor.name());
         }
-        spread();
     }
 
     /** If the order of what a list is mapped to matters, its own does. */
@@ -168,7 +171,7 @@ final class ListOrder {
                 term(set.value());
             } else if (statement instanceof StatementModel.SetElement set) {
                 everything |= set.index().type() instanceof Type.Scalar index && index.isInteger();
-                term(set.index());
+                outside(set.index());
                 term(set.value());
             } else if (statement instanceof StatementModel.ForEach loop) {
                 orderMatters(loop.iterable().type());
@@ -210,6 +213,9 @@ final class ListOrder {
                 term(send.target());
                 term(send.payload());
             } else if (operation instanceof OperationModel.Broadcast broadcast) {
+                if (crashes) {
+                    orderMatters(broadcast.recipients().type());
+                }
                 term(broadcast.recipients());
                 term(broadcast.payload());
             } else if (operation instanceof OperationModel.AppendBlock block) {
@@ -229,7 +235,7 @@ final class ListOrder {
                 orderMatters(element.target().type());
             }
             term(element.target());
-            term(element.index());
+            outside(element.index());
         } else if (term instanceof Term.Binary binary) {
             boolean withNull =
                     binary.left().type() == Type.Special.NULL || binary.right().type() == Type.Special.NULL;

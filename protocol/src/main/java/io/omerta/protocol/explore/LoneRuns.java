@@ -128,7 +128,7 @@ final class LoneRuns {
         }
         Map.Entry<Integer, Long> next =
                 due.entrySet().stream().min(Map.Entry.comparingByValue()).orElseThrow();
-        ChosenSurroundings host = reactions.surroundings(actor.member, drawn, Domains.NOW_MILLIS + next.getValue());
+        ChosenSurroundings host = reactions.surroundings(actor.member, drawn, actor.seenMillis + next.getValue());
         Expiry expiry = new Expiry(configuration, moment, next.getKey(), next.getValue(), host, looks);
         run.addLast(expiry);
         // Who comes back to the same without a look at the clock does so for ever. Who has looked may be waiting for a

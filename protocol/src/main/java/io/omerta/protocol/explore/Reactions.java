@@ -33,7 +33,8 @@ final class Reactions {
 
     private static final long[] NO_DELAYS = {};
 
-    private record ActorKey(int place, int drawn, Fingerprint configuration) {}
+    /** @param arrivalsMillis of the messages that wait, which are used up when they have waited too long */
+    private record ActorKey(int place, int drawn, Fingerprint configuration, List<Long> arrivalsMillis) {}
 
     private record LetterKey(int from, int to, Fingerprint body) {}
 
@@ -168,11 +169,21 @@ final class Reactions {
     }
 
     private ActorState actor(Member member, Configuration configuration, int drawn) {
-        ActorKey key = new ActorKey(member.place(), drawn, configuration.fingerprint());
+        List<Configuration.Waiting> deferred = configuration.waiting();
+        List<Long> arrivalsMillis = deferred.isEmpty()
+                ? List.of()
+                : deferred.stream().map(Configuration.Waiting::sinceMillis).toList();
+        ActorKey key = new ActorKey(member.place(), drawn, configuration.fingerprint(), arrivalsMillis);
         ActorState known = actors.get(key);
         if (known == null) {
             known = new ActorState(
-                    actors.size(), member, configuration, drawn, waiting(configuration), graphs.of(member.role()));
+                    actors.size(),
+                    member,
+                    configuration,
+                    drawn,
+                    nowMillis,
+                    waiting(configuration),
+                    graphs.of(member.role()));
             actors.put(key, known);
         }
         return known;

@@ -33,7 +33,7 @@ public record Setup(
         List<String> punctual) {
     /** When timers run out, since no clock is modelled. */
     public enum Timers {
-        /** At any moment after they were armed. Includes every behaviour of real clocks, and some of none. */
+        /** At any moment after they were armed. Includes every order of real timers, and some of none. */
         ANY,
         /** When no message is in flight, as if every delay were long against the network's. */
         LATE,

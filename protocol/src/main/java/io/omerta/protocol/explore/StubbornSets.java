@@ -13,7 +13,7 @@ import java.util.List;
  *
  * <p>Members can be explored alone if nobody else, as long as they do not move, can send them what they await where they
  * are: then each of their moves, faults included, could as well have come before what the others did meanwhile. A message
- * that waits for a later state comes to the same as one that arrives there. At least one of
+ * that waits for a later state comes to the same as one that arrives there, but see {@link #minded}. At least one of
  * these moves must stay possible whatever the others do, so that no end is missed; none may change what invariants of
  * several members see; and none may ask a host what others could ask it too. That nobody is put off for ever, the search
  * itself takes care of.
@@ -30,6 +30,7 @@ final class StubbornSets {
     private final Visibility visibility;
     private final Successors successors;
     private final boolean lateTimers;
+    private final boolean ordered;
 
     /** By place of the member. */
     private final List<ActorGraph> graphs = new ArrayList<>();
@@ -82,6 +83,7 @@ final class StubbornSets {
         this.calls = calls;
         this.visibility = visibility;
         this.lateTimers = setup.timers() != Setup.Timers.ANY;
+        this.ordered = setup.ordered();
         for (Member member : session.members()) {
             ActorGraph graph = graphs.of(member.role());
             if (graph != null) {
@@ -187,7 +189,7 @@ final class StubbornSets {
             available[Flight.to(word)] |= Flight.kindBit(word);
         }
         StructuralHash hash = new StructuralHash().add(state.called);
-        long states = state.faults.lies() > 0 ? 1 : 0;
+        long states = (state.faults.lies() > 0 ? 1 : 0) + (doFaultsSeeFlight(state) ? 2 : 0);
         for (ActorState actor : state.actors) {
             hash.add(available[actor.place]);
             states = states * Long.SIZE + actor.state;
@@ -216,8 +218,7 @@ final class StubbornSets {
         long disturbing = 0;
         for (long left = chosen; left != 0; left &= left - 1) {
             int place = Long.numberOfTrailingZeros(left);
-            ActorGraph graph = graphs.get(place);
-            long minded = graph.received & graph.minded(state.actors[place].state);
+            long minded = graphs.get(place).received & minded(state, place);
             if ((sent & minded) != 0) {
                 for (int other = 0; other < graphs.size(); other++) {
                     if ((chosen >>> other & 1) == 0 && (sends[other] & minded) != 0) {
@@ -227,6 +228,21 @@ final class StubbornSets {
             }
         }
         return disturbing;
+    }
+
+    /** Bits of the messages of which it matters whether they are sent to a member before its next move or after it. */
+    private long minded(SystemState state, int place) {
+        ActorGraph graph = graphs.get(place);
+        int at = state.actors[place].state;
+        if (doFaultsSeeFlight(state)) {
+            return graph.awaited(at);
+        }
+        return lateTimers || ordered ? graph.mindedInHaste(at) : graph.minded(at);
+    }
+
+    /** A crash loses all that is on its way, and a repetition queues behind it. */
+    private boolean doFaultsSeeFlight(SystemState state) {
+        return state.faults.crashes() > 0 || (ordered && state.faults.duplicates() > 0);
     }
 
     /** Finds what all but the chosen members can come to without these. Bits of the messages they can send. */

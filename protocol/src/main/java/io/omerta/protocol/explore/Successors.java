@@ -283,13 +283,14 @@ final class Successors {
     private SystemState interrupted(SystemState state, Reaction reaction, long move) {
         ActorState becomes = journalFirst ? reaction.next() : reactions.forgetful(reaction.before(), reaction.next());
         long[] sent = Arrays.copyOf(reaction.words(), Moves.sent(move));
+        Due due = state.due == null ? null : clock(state.due, move);
         return new SystemState(
                 state.actorsWith(becomes),
                 Flight.and(Flight.withoutThoseTo(state.letters, becomes.place), sent, ordered),
                 state.answersWith(reaction),
                 state.faults.withoutCrash(),
                 state.called | once(move),
-                state.due == null || becomes != reaction.next() ? state.due : state.due.after(reaction));
+                due == null || becomes != reaction.next() ? due : due.after(reaction));
     }
 
     private Move told(SystemState state, long move) {

@@ -111,6 +111,11 @@ final class TermHash {
                 });
     }
 
+    /** Of values in a row. */
+    Fingerprint of(List<Value> row, long naming) {
+        return of(hash -> row.forEach(value -> add(hash, value, naming)));
+    }
+
     /** The part of a number, which is known from now on. */
     private static PartHashes part(List<@Nullable PartHashes> parts, int number, LongSupplier members) {
         while (parts.size() <= number) {
@@ -149,6 +154,7 @@ final class TermHash {
         for (Configuration.Waiting waiting : configuration.waiting()) {
             add(hash, waiting.sender(), naming);
             add(hash, waiting.body(), naming);
+            hash.add(waiting.sinceMillis());
         }
     }
 

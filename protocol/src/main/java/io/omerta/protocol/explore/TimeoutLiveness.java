@@ -4,7 +4,7 @@ import io.omerta.protocol.language.model.StateModel;
 
 /**
  * Whether members come to rest by their timers alone: what is left to them if the network loses everything from now on. A
- * member rests in a terminal or idle state, or where it began.
+ * member rests in a terminal or idle state, or where it began if it has neither moved nor armed a timer.
  */
 final class TimeoutLiveness {
     /** What is known of a member that is left alone. */
@@ -31,11 +31,11 @@ final class TimeoutLiveness {
         this.reactions = reactions;
     }
 
-    void addBeginning(ActorState actor) {
-        actor.isBeginning = true;
+    void addBeginning(Reaction start) {
+        start.next().isBeginning |= start.moved().isEmpty() && !start.next().hasArmedTimer();
     }
 
-    boolean isAtRest(ActorState actor) {
+    static boolean isAtRest(ActorState actor) {
         return isRest(actor.state()) || actor.isBeginning;
     }
 

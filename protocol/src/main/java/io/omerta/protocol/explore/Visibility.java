@@ -18,10 +18,11 @@ final class Visibility {
     private final VisitedStates views = new VisitedStates();
     private final StructuralHash hash = new StructuralHash();
 
-    Visibility(TransactionSpec transaction) {
+    /** @param ticks whether deadlines pass, after which eventualities are invariants */
+    Visibility(TransactionSpec transaction, boolean ticks) {
         this.scope = new PropertyScope(transaction.model().actors());
         for (PropertySpec property : transaction.properties()) {
-            if (property.model().deadline() == null
+            if ((ticks || property.model().deadline() == null)
                     && PropertyScope.subject(property.model().condition()) == null) {
                 scope.add(property.model().condition());
             }

@@ -44,9 +44,9 @@ class KnownReportsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "NONE, 196635 states 466972 moves 49c18924",
-        "STATES, 163251 states 428061 moves 6e724d9c",
-        "STATES_AND_ORDERS, 157299 states 354804 moves 47ca1c1a"
+        "NONE, 196351 states 466970 moves 878c72d3",
+        "STATES, 163025 states 420586 moves 1db8dbc5",
+        "STATES_AND_ORDERS, 159338 states 370578 moves 669bd0df"
     })
     void statesMovesNoticesAndCounterexamplesAreTheKnownOnes(Reduction reduction, String expected) {
         long states = 0;

@@ -103,7 +103,7 @@ class MutantsTest {
         for (int again = 0; again < 2; again++) {
             Report report = explorer.explore(Faults.NONE, BOUNDS, true, Progress.NONE);
             assertEquals(Report.Verdict.INCONCLUSIVE, report.verdict());
-            assertEquals(1, undecided(report).size(), () -> report.notices().toString());
+            assertEquals(2, undecided(report).size(), () -> report.notices().toString());
         }
         assertHolds(Protocols.setup(waiting.replace("1000000", "1000")), Faults.NONE);
     }

@@ -2,6 +2,7 @@ package io.omerta.protocol.explore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -81,5 +82,155 @@ class TicksTest {
         assertEquals(
                 found,
                 new Explorer(QUESTION.withPunctual(List.of("PATIENCE"))).replay(new Faults(1, 0, 0, 0), found.moves()));
+    }
+
+    @Test
+    void whatIsToBePunctualIsATimeout() {
+        IllegalArgumentException refusal = assertThrows(
+                IllegalArgumentException.class, () -> new Explorer(QUESTION.withPunctual(List.of("PATIENC"))));
+        assertEquals("no transition waits for timeout(PATIENC); did you mean PATIENCE?", refusal.getMessage());
+    }
+
+    private static Setup ticking(String text) {
+        return Protocols.setup("transaction 87 \"Ticking\" " + text).withTimers(Setup.Timers.TICKS);
+    }
+
+    @Test
+    void aSessionThatBeginsByItselfHasItsDeadlineThoughNobodyCalls() {
+        Setup setup = ticking(
+                """
+                parameters ( PATIENCE = 5 seconds  LIMIT = 4 seconds )
+                actor Clock (
+                    trigger hurry() in [RUNNING]
+                    state RUNNING initial
+                    state DONE terminal
+                    RUNNING -> DONE on hurry
+                    RUNNING -> DONE on timeout(PATIENCE)
+                )
+                eventually Done within LIMIT ( ALL(Clock, c => c.state == Clock.DONE) )
+                """);
+        assertEquals("eventually Done", violated(setup, Faults.NONE));
+    }
+
+    @Test
+    void whatHoldsEverAfterHoldsWhileAMessageIsInFlight() {
+        Setup setup = ticking(
+                """
+                parameters ( PATIENCE = 5 seconds  LIMIT = 4 seconds )
+                message BACK from Clock to [Clock] ( n uint )
+                actor Clock (
+                    state HOME initial idle
+                    state AWAY
+                    state DONE terminal
+                    HOME -> AWAY on timeout(PATIENCE) ( SEND(peer_id, BACK { n 1 }) )
+                    AWAY -> DONE on BACK
+                )
+                eventually Home within LIMIT ( ALL(Clock, c => c.state != Clock.AWAY) )
+                """);
+        assertEquals("eventually Home", violated(setup, Faults.NONE));
+    }
+
+    /** Without the message, which a crash can cost, it is done after twice its patience. */
+    @Test
+    void theClockGoesOnAlsoIfAMemberCrashesOverItsTimer() {
+        Setup setup = ticking(
+                """
+                parameters ( PATIENCE = 5 seconds )
+                message BACK from Clock to [Clock] ( n uint )
+                actor Clock (
+                    store ( began timestamp  took duration )
+                    state IDLE initial
+                    state HOME
+                    state AWAY
+                    state DONE terminal
+                    IDLE -> HOME auto ( began = NOW() )
+                    HOME -> AWAY on timeout(PATIENCE) ( SEND(peer_id, BACK { n 1 }) )
+                    AWAY -> DONE on BACK
+                    AWAY -> DONE on timeout(PATIENCE) ( took = NOW() - began )
+                )
+                invariant Twice ( ALL(Clock, c => c.took == null or c.took == PATIENCE * 2) )
+                """);
+        assertEquals(Report.Verdict.HELD, report(setup, new Faults(0, 0, 1, 0)).verdict());
+    }
+
+    /** The message is sent at once or after six minutes, and awaited after twelve: only the later one is still good. */
+    @Test
+    void howLongAMessageHasWaitedIsPartOfAState() {
+        Setup setup = ticking(
+                """
+                parameters ( SHORT = 1 minutes  HALF = 6 minutes  WHOLE = 12 minutes )
+                message NEWS from Sender to [Receiver] ( n uint )
+                actor Sender (
+                    trigger tell(receiver peer_id) in [EARLY, LATE]
+                    state EARLY initial
+                    state LATE
+                    state DONE terminal
+                    EARLY -> LATE on timeout(HALF)
+                    EARLY -> DONE on tell ( SEND(receiver, NEWS { n 1 }) )
+                    LATE -> DONE on tell ( SEND(receiver, NEWS { n 1 }) )
+                    LATE -> DONE on timeout(SHORT)
+                )
+                actor Receiver (
+                    state BUSY initial
+                    state OPEN
+                    state TOLD terminal
+                    state UNTOLD terminal
+                    BUSY -> OPEN on timeout(WHOLE)
+                    OPEN -> TOLD on NEWS
+                    OPEN -> UNTOLD on timeout(HALF)
+                )
+                invariant Untold ( ALL(Receiver, r => r.state != Receiver.TOLD) )
+                """);
+        assertEquals("invariant Untold", violated(setup, Faults.NONE));
+    }
+
+    @Test
+    void whoIsLeftAloneFindsTheClockWhereItWas() {
+        Setup setup = ticking(
+                """
+                parameters ( PATIENCE = 5 seconds )
+                actor Clock (
+                    store ( since timestamp )
+                    state FIRST initial
+                    state SECOND
+                    state DONE terminal
+                    FIRST -> SECOND on timeout(PATIENCE) ( since = NOW() )
+                    SECOND -> DONE on timeout(PATIENCE) when NOW() - since >= PATIENCE
+                )
+                """);
+        assertEquals(Report.Verdict.HELD, report(setup, Faults.NONE).verdict());
+    }
+
+    @Test
+    void whoHasMovedAtItsStartDoesNotRestThere() {
+        Setup setup = ticking(
+                """
+                message BACK from Clock to [Clock] ( n uint )
+                actor Clock (
+                    state IDLE initial
+                    state AWAY
+                    state DONE terminal
+                    IDLE -> AWAY auto ( SEND(peer_id, BACK { n 1 }) )
+                    AWAY -> DONE on BACK
+                )
+                """);
+        assertEquals("no deadlock", violated(setup, new Faults(1, 0, 0, 0)));
+    }
+
+    @Test
+    void whoseTimerRunsFromItsStartDoesNotRestThere() {
+        Setup setup = Protocols.setup(Protocols.CLOCKS.replace(
+                "RUNNING -> DONE on timeout(PATIENCE)",
+                "RUNNING -> DONE on timeout(PATIENCE) when false else -> RUNNING"));
+        assertEquals("rests by timeouts alone", violated(setup, Faults.NONE));
+    }
+
+    @Test
+    void whoWaitsWithoutATimerIsNoticed() {
+        Setup patient = Protocols.setup(Protocols.QUESTION.replace("WAITING -> FAILED on timeout(PATIENCE)", ""))
+                .withCalls(List.of("Client.ask(Server, 7)"));
+        assertEquals(
+                List.of("Client has no timer in WAITING: it is stuck if messages are lost, see --drops"),
+                List.copyOf(report(patient, Faults.NONE).notices().keySet()));
     }
 }
