@@ -55,6 +55,9 @@ public final class Belief {
     private long paidAtRisk;
     private long allowanceMicros;
 
+    /** No risk ends before this. */
+    private long firstEndSeconds = Long.MAX_VALUE;
+
     /** @param allowanceMicros what strangers may be served for nothing within 30 days, all together */
     public Belief(MoneyTerms terms, long allowanceMicros) {
         this.terms = terms;
@@ -147,13 +150,16 @@ public final class Belief {
         return terms.has(MoneyRule.ALLOWANCE) ? Math.max(0, allowedMicros - paidAtRisk) : Long.MAX_VALUE;
     }
 
-    /** What of a risk neither the consumer nor the witnesses that speak for it are believed for. */
+    /**
+     * What of a risk neither the consumer nor the witnesses that speak for it are believed for. A consumer among its own witnesses
+     * is one of those who must lie, and adds nothing as such.
+     */
     public long needMicros(long riskMicros, PeerId consumer, Collection<PeerId> witnesses, long nowSeconds) {
         long believed = spareMicros(consumer, nowSeconds);
         long[] spares = new long[witnesses.size()];
         int count = 0;
         for (PeerId witness : witnesses) {
-            spares[count++] = spareMicros(witness, nowSeconds);
+            spares[count++] = witness.equals(consumer) ? 0 : spareMicros(witness, nowSeconds);
         }
         Arrays.sort(spares);
         for (int i = 0; i < Math.min(count, WITNESSES_IN_COMMON); i++) {
@@ -170,6 +176,7 @@ public final class Belief {
         settle(lock, 0);
         long need = needMicros(riskMicros, consumer, witnesses, nowSeconds);
         List<PeerId> names = new ArrayList<>(witnesses);
+        names.remove(consumer);
         names.add(consumer);
         if (riskMicros > 0 && terms.has(MoneyRule.BOOK)) {
             put(lock, new Risk(nowSeconds + RISK_SECONDS, names, riskMicros - need, need, false));
@@ -241,6 +248,7 @@ public final class Belief {
     /** Puts something at risk because of a lock for which nothing is. */
     public void put(Hash lock, Risk risk) {
         risks.put(lock, risk);
+        firstEndSeconds = Math.min(firstEndSeconds, risk.untilSeconds());
         add(risk, 1);
     }
 
@@ -261,10 +269,18 @@ public final class Belief {
     }
 
     private void expire(long nowSeconds) {
-        while (!risks.isEmpty() && risks.values().iterator().next().untilSeconds() <= nowSeconds) {
-            Iterator<Risk> oldest = risks.values().iterator();
-            add(oldest.next(), -1);
-            oldest.remove();
+        if (nowSeconds < firstEndSeconds) {
+            return;
+        }
+        firstEndSeconds = Long.MAX_VALUE;
+        for (Iterator<Risk> all = risks.values().iterator(); all.hasNext(); ) {
+            Risk risk = all.next();
+            if (risk.untilSeconds() <= nowSeconds) {
+                add(risk, -1);
+                all.remove();
+            } else {
+                firstEndSeconds = Math.min(firstEndSeconds, risk.untilSeconds());
+            }
         }
     }
 }

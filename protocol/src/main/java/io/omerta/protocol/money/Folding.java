@@ -35,7 +35,10 @@ final class Folding {
         }
     }
 
-    /** Of rivals none of which had its hour without the others none will ever count, nor will anything after them. */
+    /**
+     * Of rivals none of which had its hour without the others none will ever count, nor will anything after them. The lock before
+     * them goes too: in a later life it could not count again for an account that has ended.
+     */
     private void forgetWhatNeverCounts(MoneyAccount account) {
         HeardLock last = account.afterHour.last;
         int rivals = 0;
@@ -49,17 +52,17 @@ final class Folding {
             }
             rivals++;
         }
-        if (rivals < 2) {
+        if (rivals < 2 || last != null && (last.before != null || !isOver(last))) {
             return;
         }
         for (HeardLock lock = account.after(last); lock != null; lock = lock.rival) {
             forgetLine(lock);
         }
-        if (last == null) {
-            account.first = null;
-        } else {
-            last.next = null;
+        if (last != null) {
+            forget(account, last);
         }
+        account.first = null;
+        account.afterHour.last = null;
         account.afterHour.isEnded = true;
         account.firm.isEnded = true;
     }
@@ -68,10 +71,7 @@ final class Folding {
     private @Nullable HeardLock foldable(MoneyAccount account) {
         for (HeardLock lock = account.first; lock != null; lock = lock.rival) {
             if (lock.afterHour.counts) {
-                boolean isOver = lock.afterHour.over
-                        && lock.firm.over
-                        && account.afterHour.last != lock
-                        && lock.known().keptUntilSeconds() <= records.settledSeconds;
+                boolean isOver = isOver(lock) && account.afterHour.last != lock;
                 boolean isFirm = lock.firm.counts && account.firm.last != lock || account.firm.isEnded;
                 // What is not firm by then was contested and never will be. As long, its stamp bounds how many there
                 // are.
@@ -79,6 +79,10 @@ final class Folding {
             }
         }
         return null;
+    }
+
+    private boolean isOver(HeardLock lock) {
+        return lock.afterHour.over && lock.firm.over && lock.known().keptUntilSeconds() <= records.settledSeconds;
     }
 
     private void forget(MoneyAccount account, HeardLock oldest) {

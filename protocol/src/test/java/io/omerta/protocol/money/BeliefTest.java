@@ -175,4 +175,25 @@ class BeliefTest {
         paying.pay(BooksFixture.id(1), 20, BooksFixture.PROVIDER, 0);
         assertEquals(80, paying.leftToPayMicros(100, 0));
     }
+
+    @Test
+    void aRiskEndsAfterItsThirtyDaysAlsoIfItWasSettledAfterALaterOneBegan() {
+        belief.risk(lock(1), CREDIT, CONSUMER, List.of(), 0);
+        belief.risk(lock(2), CREDIT, CONSUMER, List.of(), DAY);
+        belief.settle(lock(1), CREDIT / 2);
+        assertEquals(CREDIT / 2, belief.leftMicros(Belief.RISK_SECONDS - 1));
+        assertEquals(CREDIT, belief.leftMicros(Belief.RISK_SECONDS));
+        assertEquals(2 * CREDIT, belief.leftMicros(Belief.RISK_SECONDS + DAY));
+    }
+
+    @Test
+    void aConsumerThatIsItsOwnWitnessIsBelievedOnceAndIsOneOfTheThreeWhoMustLie() {
+        List<PeerId> five = List.of(CONSUMER, peer(1), peer(2), peer(3), peer(4));
+        belief.deal(CONSUMER, 2 * CREDIT, 0);
+        belief.deal(peer(1), 9 * CREDIT, 0);
+        belief.deal(peer(2), 9 * CREDIT, 0);
+        assertEquals(2 * CREDIT, belief.needMicros(4 * CREDIT, CONSUMER, five, 0));
+        belief.risk(lock(1), CREDIT, CONSUMER, five, 0);
+        assertEquals(CREDIT, belief.spareMicros(CONSUMER, 0));
+    }
 }

@@ -121,6 +121,37 @@ class BooksFoldingTest {
     }
 
     @Test
+    void whatWasPaidBeforeAnAccountWasContestedStaysPaidInAnotherLife() {
+        MoneyLock paid = fixture.hear(lock(1, OWNER, null, 0));
+        fixture.pay(paid);
+        fixture.hear(lock(2, OWNER, id(1), DAY));
+        fixture.hear(lock(3, OWNER, id(1), DAY + 60));
+        books.advance(31 * DAY);
+        books.fold();
+        for (Books one : List.of(books, fixture.again(List.of(paid)))) {
+            assertTrue(one.isEnded(OWNER));
+            for (Settled settled : List.of(one.own(), one.firm())) {
+                assertEquals(10 * CREDIT, settled.freeMicros(PROVIDER));
+                assertEquals(90 * CREDIT, settled.freeMicros(OWNER));
+            }
+            assertEquals(id(1), one.lastCounted(OWNER).orElseThrow());
+        }
+    }
+
+    @Test
+    void anAccountDoesNotEndWhileItsLastLockIsOpen() {
+        fixture.hear(lock(1, OWNER, null, 30 * DAY));
+        books.hear(lock(2, OWNER, id(1), 0), List.of(), 30 * DAY);
+        books.hear(lock(3, OWNER, id(1), 0), List.of(), 30 * DAY);
+        books.advance(30 * DAY + 2 * HOUR);
+        books.fold();
+        assertFalse(books.isEnded(OWNER));
+        books.advance(32 * DAY);
+        books.fold();
+        assertTrue(books.isEnded(OWNER));
+    }
+
+    @Test
     void whatIsOnlyNotCoveredIsKept() {
         MoneyLock dear =
                 new MoneyLock(id(1), OWNER, null, PROVIDER, 200 * CREDIT, CREDIT, 0, HOUR, List.of(), 0, List.of());
