@@ -213,6 +213,11 @@ public final class Books {
         return Math.max(records.settledSeconds, heardSeconds);
     }
 
+    /** The time up to which the books are settled. */
+    public long settledSeconds() {
+        return records.settledSeconds;
+    }
+
     /** What counts after an hour, by this peer's own hearing and by what it has adopted. */
     public Settled own() {
         return own;

@@ -57,7 +57,7 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         AT_RISK,
         /** What this peer has paid on a day. */
         SPENT,
-        /** This peer was not awake after it was last alive. */
+        /** This peer was not awake after that time. */
         ASLEEP,
         /** What others have found of a lock: its hash and its cap, and what is paid. */
         ADOPTED,

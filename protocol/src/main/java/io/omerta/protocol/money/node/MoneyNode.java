@@ -8,7 +8,6 @@ import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
-import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.Hearsay;
 import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
@@ -416,11 +415,10 @@ public final class MoneyNode {
         }
     }
 
-    /** The newest claim on a lock that this peer keeps or has heard; 0 without one. */
-    long claimedMicros(Hash lock) {
-        return promises.newest(lock)
-                .flatMap(StatementReader::claim)
-                .map(Claim::totalMicros)
+    /** The newest claim on a lock that this peer keeps or has heard, at most the lock's amount; 0 without one. */
+    long claimedMicros(MoneyLock lock) {
+        return promises.newest(lock.id())
+                .map(claim -> Math.min(reader.verifiedClaim(claim, lock).totalMicros(), lock.amountMicros()))
                 .orElse(0L);
     }
 

@@ -228,7 +228,7 @@ final class Promises {
         if (on != null) {
             for (HeldStatements.Shown shown : on.claims) {
                 Optional<Struct> statement = node.reader().parse(shown.statement());
-                Optional<Claim> claim = statement.flatMap(StatementReader::claim);
+                Optional<Claim> claim = statement.map(read -> node.reader().verifiedClaim(read, on.lock));
                 if (!shown.isLast() && claim.isPresent() && claim.get().totalMicros() > most) {
                     newest = statement.get();
                     most = claim.get().totalMicros();

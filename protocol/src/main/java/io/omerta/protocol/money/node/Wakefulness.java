@@ -72,14 +72,20 @@ final class Wakefulness {
 
     /** It has heard nothing since it was last known to be awake. */
     void sleep() {
-        node.write(MoneyEntry.of(Kind.ASLEEP, aliveSeconds, MoneyEntry.NOTHING));
-        node.books().asleepFrom(aliveSeconds);
+        sleep(node.books().settledSeconds());
+    }
+
+    /** Hours that the books have ended before the gap was noticed must end in a later life too. */
+    private void sleep(long settledSeconds) {
+        long until = Math.max(aliveSeconds, Math.min(settledSeconds, aliveSeconds + GAP_SECONDS));
+        node.write(MoneyEntry.of(Kind.ASLEEP, until, MoneyEntry.NOTHING));
+        node.books().asleepFrom(until);
         isAwake = false;
     }
 
     void restore(MoneyEntry entry) {
         switch (entry.kind()) {
-            case ASLEEP -> sleep();
+            case ASLEEP -> sleep(entry.seconds());
             case AWAKE -> wake(entry.seconds());
             default -> aliveSeconds = entry.seconds();
         }
@@ -91,7 +97,7 @@ final class Wakefulness {
         for (long[] span : node.books().awakeSpans()) {
             entries.add(MoneyEntry.of(Kind.AWAKE, span[0], MoneyEntry.NOTHING));
             entries.add(MoneyEntry.of(Kind.ALIVE, Math.min(span[1], aliveSeconds), MoneyEntry.NOTHING));
-            if (span[1] <= aliveSeconds) {
+            if (span[1] <= aliveSeconds + GAP_SECONDS) {
                 entries.add(MoneyEntry.of(Kind.ASLEEP, span[1], MoneyEntry.NOTHING));
             }
         }

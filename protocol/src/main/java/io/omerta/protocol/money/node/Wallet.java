@@ -116,7 +116,11 @@ public record Wallet(
         Shown closing = held.claims.stream().filter(Shown::isLast).findFirst().orElse(null);
         if (closing == null) {
             return new Deal(
-                    held.lock, isIncome, books.hasRival(id) ? Step.CONTESTED : Step.OPEN, node.claimedMicros(id), 0);
+                    held.lock,
+                    isIncome,
+                    books.hasRival(id) ? Step.CONTESTED : Step.OPEN,
+                    node.claimedMicros(held.lock),
+                    0);
         }
         boolean counts = books.own().counts(id) && books.own().capMicros(id) <= closing.worthMicros();
         return new Deal(

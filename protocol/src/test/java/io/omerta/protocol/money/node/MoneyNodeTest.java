@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
+import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -276,6 +280,82 @@ class MoneyNodeTest {
         assertEquals(Hearing.Result.NEW, owner.hear(owner.lock(mesh.id(first), 7, AMOUNT)));
         mesh.runMinutes(2);
         mesh.nodes.forEach(node -> assertEquals(0, node.liars.size(), "peer " + node.place));
+    }
+
+    /** A lock for the provider on which three meters have signed, as everybody hears it from a keeper. */
+    private Hash metered(long total) {
+        long now = mesh.nowMillis / 1000;
+        StatementWriter writer = owner.writer();
+        List<Node> meters = mesh.nodes.subList(6, 11);
+        Struct lock = writer.lock(
+                null,
+                mesh.peer(5),
+                AMOUNT,
+                AMOUNT,
+                now,
+                now + 3_600,
+                List.of(),
+                0,
+                meters.stream().map(meter -> mesh.peer(meter.place)).toList(),
+                MoneyMesh.OFFER);
+        Hash id = mesh.reader.id(lock);
+        owner.hear(writer.signed(lock, List.of()));
+        owner.hear(writer.receipt(id, total / 5));
+        mesh.runMinutes(1);
+        Struct count = provider.writer().count(id, 3_600);
+        List<Struct> totals = meters.stream()
+                .limit(3)
+                .map(meter -> meter.writer().meterTotal(id, total, count))
+                .toList();
+        Struct metered = StatementWriter.metered(writer.away(id, AMOUNT, now + 3_600, 0, 0), totals);
+        assertEquals(Hearing.Result.NEW, mesh.nodes.get(1).hear(metered));
+        mesh.runMinutes(1);
+        return id;
+    }
+
+    @Test
+    void aProviderClosesForWhatItHasHeardThatMetersSigned() {
+        Hash id = metered(AMOUNT / 2);
+        assertEquals(
+                Optional.of(new Claim(id, AMOUNT / 2, true)),
+                new Promises(provider.money).close(id).flatMap(StatementReader::claim));
+    }
+
+    @Test
+    void walletsShowWhatMetersHaveSigned() {
+        metered(AMOUNT / 2);
+        assertEquals(AMOUNT / 2, Wallet.of(provider.money).incomingMicros());
+        assertEquals(AMOUNT / 2, Wallet.of(owner.money).lockedMicros());
+    }
+
+    @Test
+    void aWalletExpectsNoMoreThanTheAmountOfALock() {
+        Struct lock = owner.lock(null, 5, AMOUNT);
+        owner.hear(lock);
+        owner.hear(owner.writer().receipt(mesh.id(lock), 100 * AMOUNT));
+        mesh.runMinutes(1);
+        assertEquals(AMOUNT, Wallet.of(provider.money).incomingMicros());
+    }
+
+    @Test
+    void whatBeganToCountJustBeforeANapStillCountsAfterARestart() {
+        provider.asks = false;
+        Struct lock = owner.lock(null, 5, AMOUNT);
+        provider.hear(lock);
+        provider.hear(owner.writer().receipt(mesh.id(lock), AMOUNT));
+        mesh.runMinutes(59);
+        provider.isAsleep = true;
+        mesh.runMinutes(2);
+        provider.money.advance(mesh.nowMillis);
+        assertEquals(AMOUNT, books(provider).own().freeMicros(mesh.peer(5)));
+        mesh.runMinutes(300);
+        provider.isAsleep = false;
+        mesh.runMinutes(200);
+        provider.start();
+        assertEquals(AMOUNT, books(provider).own().freeMicros(mesh.peer(5)), "from the journal");
+        provider.journal = new ArrayList<>(provider.money.checkpoint());
+        provider.start();
+        assertEquals(AMOUNT, books(provider).own().freeMicros(mesh.peer(5)), "from its checkpoint");
     }
 
     @Test
