@@ -148,6 +148,13 @@ public final class EscrowReader {
                 && isAgreed(decision, (ValueList) value(struct(body, "result"), "votes"));
     }
 
+    /** Whether a block is a lock whose cabal these witnesses are. */
+    public boolean isLockedBy(Block block, List<PeerId> witnesses) {
+        return lock(block)
+                .filter(lock -> lock.cabal().members().equals(List.copyOf(new TreeSet<>(witnesses))))
+                .isPresent();
+    }
+
     private boolean isAgreed(Struct decision, ValueList votes) {
         List<PeerId> members = members(decision);
         if (members.isEmpty() || members.size() > Cabal.MEMBERS_MAX || votes.size() > members.size()) {

@@ -24,6 +24,7 @@ import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.TypeDescriptor;
@@ -285,7 +286,14 @@ public final class DiscrepancyProofs {
                 && claimed.isPresent()
                 && lock.get().id().equals(claimed.get().id())
                 && lock.get().counterparty().equals(recorded.owner())
-                && !lock.get().decision().equals(claimed.get().decision());
+                && !lock.get().decision().equals(claimed.get().decision())
+                && isByItsCabal(blocks.get(0), recorded);
+    }
+
+    /** Whether a lock is by the witnesses that the provider's record names: anybody can make up others, and a lock by them. */
+    private boolean isByItsCabal(Block lock, Block recorded) {
+        return settlements.settlement(recorded).orElse(recorded.body()).get("witnesses") instanceof ValueList named
+                && escrows.isLockedBy(lock, named.elements(PeerId.class));
     }
 
     private Optional<Discrepancy> refuted(ByteString proof) {

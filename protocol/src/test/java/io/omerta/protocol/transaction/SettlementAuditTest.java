@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.account.CabalDraw;
+import io.omerta.protocol.account.EscrowReader;
 import io.omerta.protocol.audit.Discrepancy;
 import io.omerta.protocol.audit.DiscrepancyKind;
 import io.omerta.protocol.audit.DiscrepancyProofs;
@@ -83,6 +84,49 @@ class SettlementAuditTest {
         Block lock = block(CONSUMER, "BALANCE_LOCK");
         assertTrue(isFound(
                 DiscrepancyKind.COUNTERPARTY_MISMATCH, PROVIDER, lock, byAnotherLock(PROVIDER, "PAYMENT_RECEIVED")));
+    }
+
+    /** A lock of the same session and provider, on which witnesses have agreed whom its owner has made up. */
+    private Block madeUpLock(NodeIdentity owner) {
+        Block genuine = block(CONSUMER, "BALANCE_LOCK");
+        List<NodeIdentity> friends =
+                IntStream.range(1, 4).mapToObj(session.harness()::stranger).toList();
+        Struct result = (Struct) Forge.field(genuine.body(), "result");
+        Struct decision = Forge.changed(
+                Forge.changed((Struct) Forge.field(result, "decision"), "consumer", owner.peerId()),
+                "witnesses",
+                ValueList.of(friends, NodeIdentity::peerId));
+        Forge forge = new Forge(session.harness(), AuditSession.ESCROW, session.id());
+        ValueList votes = ValueList.of(
+                friends,
+                friend -> forge.make(
+                        friend,
+                        "WITNESS_FINAL_VOTE",
+                        "witness",
+                        friend.peerId(),
+                        "vote",
+                        new Value.EnumMember("ACCEPT"),
+                        "observed_balance",
+                        new Value.Int(1_000),
+                        "decision_hash",
+                        forge.hash(decision)));
+        Struct body = Forge.changed(
+                genuine.body(), "result", Forge.changed(Forge.changed(result, "decision", decision), "votes", votes));
+        return AuditForge.block(owner, genuine.height(), genuine.previous(), genuine.timeMillis(), body);
+    }
+
+    @Test
+    void aLockByAnotherCabalProvesNothingOfTheProvider() {
+        EscrowReader escrows =
+                new EscrowReader(AuditSession.ESCROW, session.harness().hasher, session.harness().verifier);
+        for (NodeIdentity owner : List.of(session.harness().stranger(0), session.identity(CONSUMER))) {
+            Block lock = madeUpLock(owner);
+            assertTrue(escrows.isLockBacked(lock));
+            for (String type : List.of("SESSION_OPENED", "PAYMENT_RECEIVED")) {
+                assertFalse(
+                        isFound(DiscrepancyKind.COUNTERPARTY_MISMATCH, PROVIDER, lock, block(PROVIDER, type)), type);
+            }
+        }
     }
 
     @Test
