@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Not for use by several threads.
  */
 public final class ChainFunds {
-    private static final String EXPIRY = "ESCROW_EXPIRED";
+    static final String EXPIRY = "ESCROW_EXPIRED";
     private static final long DAY_MILLIS = 86_400_000;
 
     /** Longer than a session, its attestation and the claims after it can last from the expiry of the lock on. */
@@ -207,15 +207,18 @@ public final class ChainFunds {
                 && settled.cabal().equals(lock.cabal());
     }
 
+    /** Whether nobody can settle a lock any more. */
+    static boolean isBeyondClaims(EscrowReader.Lock lock, long finalityMillis, long nowMillis) {
+        return nowMillis - SESSION_MILLIS_MAX - finalityMillis >= lock.expiresAtMillis();
+    }
+
     /** Until the time has come for the reader, the block says nothing. */
     private boolean expire(Block block, Map<Hash, Cost> costs, long nowMillis) {
         if (!(block.body().get("session_id") instanceof Hash session)) {
             return false;
         }
         Cost cost = costs.get(session);
-        if (cost != null
-                && cost.open() != null
-                && nowMillis >= cost.open().expiresAtMillis() + SESSION_MILLIS_MAX + finalityMillis) {
+        if (cost != null && cost.open() != null && isBeyondClaims(cost.open(), finalityMillis, nowMillis)) {
             costs.put(session, new Cost(0, null));
         }
         return true;

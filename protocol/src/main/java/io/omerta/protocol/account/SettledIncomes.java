@@ -16,12 +16,14 @@ import io.omerta.protocol.ledger.Totals;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What peers were given and paid, as far as this node has seen proof of it: a payment counts when the consumer's chain shows
@@ -30,7 +32,9 @@ import java.util.TreeMap;
  * money that nobody had.
  *
  * <p>What a chain shows is posted in the order of the chain. A posting that the consumer's funds do not cover waits, with all
- * that follows it, for an income that is not known yet. What was heard as a result is posted when it can be.
+ * that follows it, for an income that is not known yet. What was heard as a result is posted when it can be. An
+ * escrow that its consumer records as expired goes back when nobody can settle it any more; a settlement of it that is seen later
+ * is paid from the consumer's balance.
  *
  * <p>Mutable; owned by one node.
  */
@@ -49,7 +53,12 @@ public final class SettledIncomes implements Incomes {
     private final SettlementReader settlements;
     private final Ledger ledger = new Ledger();
     private final TreeMap<PeerId, Account> accounts = new TreeMap<>();
+
+    /** Locks that were neither settled nor released; those that have expired have no escrow in the ledger. */
     private final TreeMap<Hash, EscrowReader.Lock> open = new TreeMap<>();
+
+    /** Sessions whose consumers say that no settlement came, until the time has come for that. */
+    private final TreeSet<Hash> expiring = new TreeSet<>();
 
     /** Settlements not posted yet, by session and by the party that shows them: a false one stands in nobody's way. */
     private final TreeMap<Hash, TreeMap<PeerId, SettlementRecord>> claimed = new TreeMap<>();
@@ -62,6 +71,8 @@ public final class SettledIncomes implements Incomes {
 
     private final TreeMap<PeerId, Long> incomes = new TreeMap<>();
     private final TreeMap<Hash, Long> charges = new TreeMap<>();
+    private final long finalityMillis;
+    private long nowMillis;
 
     /**
      * @param escrow transaction 00
@@ -70,6 +81,7 @@ public final class SettledIncomes implements Incomes {
     public SettledIncomes(TransactionSpec escrow, TransactionSpec settlement, Hasher hasher, Verifier verifier) {
         this.escrows = new EscrowReader(escrow, hasher, verifier);
         this.settlements = new SettlementReader(settlement, hasher, verifier);
+        this.finalityMillis = ((Value.Int) settlement.parameter("FINALITY")).value();
     }
 
     /**
@@ -121,6 +133,14 @@ public final class SettledIncomes implements Incomes {
         postAll();
     }
 
+    /** Says how late it is by this node's clock: the time of a block is its owner's word, and lets no escrow expire. */
+    public void advance(long timeMillis) {
+        nowMillis = timeMillis;
+        if (expire()) {
+            postAll();
+        }
+    }
+
     private static <T> void keep(LinkedHashMap<Hash, T> heard, Hash hash, T result) {
         heard.putIfAbsent(hash, result);
         if (heard.size() > HEARD_MAX) {
@@ -131,7 +151,8 @@ public final class SettledIncomes implements Incomes {
     /** Whether a block is about money. */
     private boolean note(Block block, Account account) {
         switch (block.type()) {
-            case EscrowReader.LOCK, EscrowReader.TOPUP, EscrowReader.RELEASE -> account.blocks.add(block);
+            case EscrowReader.LOCK, EscrowReader.TOPUP, EscrowReader.RELEASE, ChainFunds.EXPIRY -> account.blocks.add(
+                    block);
             case SettlementReader.UNLOCK, SettlementReader.PAYMENT -> settlements
                     .read(block)
                     .ifPresent(settled -> claimed.computeIfAbsent(settled.session(), session -> new TreeMap<>())
@@ -178,10 +199,11 @@ public final class SettledIncomes implements Incomes {
             for (var account : accounts.entrySet()) {
                 progress |= post(account.getKey(), account.getValue());
             }
-            progress |= locksHeard.values().removeIf(lock -> isPosted(lock.consumer(), lock));
+            progress |= locksHeard.values().removeIf(this::isPosted);
             progress |= topUpsHeard.values().removeIf(topUp -> isKnown(topUp.session()) && isPosted(topUp));
             progress |= settle();
             progress |= settlementsHeard.values().removeIf(this::isDone);
+            progress |= expire();
         }
     }
 
@@ -197,26 +219,29 @@ public final class SettledIncomes implements Incomes {
     private boolean isPosted(PeerId owner, Block block) {
         return switch (block.type()) {
             case EscrowReader.LOCK -> lock(owner, block);
-            case EscrowReader.TOPUP -> topUp(block);
+            case EscrowReader.TOPUP -> topUp(owner, block);
+            case ChainFunds.EXPIRY -> expiry(owner, block);
             default -> release(block);
         };
     }
 
     private boolean lock(PeerId owner, Block block) {
-        Optional<EscrowReader.Lock> lock = escrows.lock(block);
-        return lock.isEmpty() || isPosted(owner, lock.get());
+        Optional<EscrowReader.Lock> lock =
+                escrows.lock(block).filter(read -> read.consumer().equals(owner));
+        return lock.isEmpty() || isPosted(lock.get());
     }
 
-    private boolean isPosted(PeerId consumer, EscrowReader.Lock lock) {
-        Outcome outcome = ledger.post(new Posting.Lock(lock.session(), consumer, lock.provider(), lock.micros()));
+    private boolean isPosted(EscrowReader.Lock lock) {
+        Outcome outcome =
+                ledger.post(new Posting.Lock(lock.session(), lock.consumer(), lock.provider(), lock.micros()));
         if (outcome instanceof Outcome.Posted) {
             open.put(lock.session(), lock);
         }
         return !isUncovered(outcome);
     }
 
-    private boolean topUp(Block block) {
-        Optional<EscrowReader.TopUp> topUp = escrows.topUp(block);
+    private boolean topUp(PeerId owner, Block block) {
+        Optional<EscrowReader.TopUp> topUp = escrows.topUp(block).filter(read -> isOpenOf(owner, read.session()));
         return topUp.isEmpty() || isPosted(topUp.get());
     }
 
@@ -228,6 +253,11 @@ public final class SettledIncomes implements Incomes {
         }
         long more = topUp.totalMicros() - escrow.get().micros();
         return more <= 0 || !isUncovered(ledger.post(new Posting.TopUp(topUp.session(), more)));
+    }
+
+    private boolean isOpenOf(PeerId consumer, Hash session) {
+        EscrowReader.Lock lock = open.get(session);
+        return lock != null && lock.consumer().equals(consumer);
     }
 
     private boolean isKnown(Hash session) {
@@ -249,12 +279,32 @@ public final class SettledIncomes implements Incomes {
         return true;
     }
 
+    private boolean expiry(PeerId owner, Block block) {
+        if (block.body().get("session_id") instanceof Hash session && isOpenOf(owner, session)) {
+            expiring.add(session);
+        }
+        return true;
+    }
+
+    /** Gives back the escrows whose time has come; whether there were any. */
+    private boolean expire() {
+        boolean progress = false;
+        for (Hash session : List.copyOf(expiring)) {
+            EscrowReader.Lock lock = open.get(session);
+            if (lock == null || ChainFunds.isBeyondClaims(lock, finalityMillis, nowMillis)) {
+                expiring.remove(session);
+                progress |= ledger.post(new Posting.Release(session)) instanceof Outcome.Posted;
+            }
+        }
+        return progress;
+    }
+
     private boolean settle() {
         boolean progress = false;
         for (EscrowReader.Lock lock : List.copyOf(open.values())) {
             for (SettlementRecord settled :
                     claimed.getOrDefault(lock.session(), new TreeMap<>()).values()) {
-                if (ChainFunds.isOf(settled, lock) && isPosted(settled)) {
+                if (ChainFunds.isOf(settled, lock) && isPosted(settled, lock)) {
                     open.remove(lock.session());
                     claimed.remove(lock.session());
                     progress = true;
@@ -268,7 +318,7 @@ public final class SettledIncomes implements Incomes {
     /** Whether a settlement that was heard of has been posted, by itself or as somebody's chain shows it. */
     private boolean isDone(SettlementRecord settled) {
         EscrowReader.Lock lock = open.get(settled.session());
-        if (lock != null && ChainFunds.isOf(settled, lock) && isPosted(settled)) {
+        if (lock != null && ChainFunds.isOf(settled, lock) && isPosted(settled, lock)) {
             open.remove(lock.session());
             claimed.remove(lock.session());
         }
@@ -276,14 +326,19 @@ public final class SettledIncomes implements Incomes {
     }
 
     /** Top-ups that the cabal has not heard of go back with the rest; those that it has heard of must be posted before. */
-    private boolean isPosted(SettlementRecord settled) {
-        long escrow = ledger.escrow(settled.session()).orElseThrow().micros();
+    private boolean isPosted(SettlementRecord settled, EscrowReader.Lock lock) {
+        Escrow escrow = ledger.escrow(settled.session()).orElse(null);
         long payment = settled.parts().paymentMicros();
         long burn = settled.parts().burnMicros();
-        if (payment + burn > escrow) {
+        long rest = (escrow == null ? ledger.balanceMicros(lock.consumer()) : escrow.micros()) - payment - burn;
+        if (rest < 0) {
             return false;
         }
-        ledger.post(new Posting.Settle(settled.session(), new Settlement(payment, burn, escrow - payment - burn)));
+        if (escrow != null) {
+            ledger.post(new Posting.Settle(settled.session(), new Settlement(payment, burn, rest)));
+        } else if (payment + burn > 0) {
+            ledger.post(new Posting.Transfer(lock.consumer(), lock.provider(), payment + burn, burn));
+        }
         incomes.merge(settled.provider(), payment, Math::addExact);
         charges.put(settled.session(), payment + burn);
         return true;

@@ -272,6 +272,7 @@ public final class Peer implements Machine {
                 parts.views.observe(read.record().header(), read.record().seenMillis());
             }
         }
+        parts.incomes.advance(turn.nowMillis());
         parts.beacons.restore(journal.beacons());
         parts.gossip.on(turn.nowMillis(), new GossipInput.Start(journal.gossip()), turn);
         if (parts.money != null) {
@@ -340,6 +341,7 @@ public final class Peer implements Machine {
                     .ifPresent(command -> parts.sessions.on(turn.nowNanos, command.toInput(), turn.ofSessions()));
             turn.startTimer(KEEPALIVE_TIMER, limits.keepaliveMillis());
         } else if (timer == COMPARISON_TIMER) {
+            parts.incomes.advance(turn.nowMillis());
             parts.gossip.on(turn.nowMillis(), new GossipInput.ComparisonDue(), turn);
             parts.following.neighbours().forEach(neighbour -> parts.following.follow(neighbour, turn));
             turn.startTimer(COMPARISON_TIMER, limits.comparisonMillis());

@@ -12,6 +12,7 @@ import io.omerta.protocol.account.SettledTrust;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.ledger.Totals;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
@@ -174,6 +175,61 @@ class WholeSessionTest {
         assertEquals(new Value.Int(700), balance(harness, incomes(harness), harness.nowMillis()));
         long later = harness.nowMillis() + 33 * DAY_SECONDS * SessionHarness.MILLIS_PER_SECOND;
         assertEquals(new Value.Int(1_000), balance(harness, incomes(harness), later));
+    }
+
+    private static Chain with(Chain chain, NodeIdentity owner, Struct body) {
+        return chain.append(body, chain.head().timeMillis(), owner.signer(), owner.hasher());
+    }
+
+    /** The consumer's chain as it is now, and that its lock has expired. */
+    private static Chain expired(SettlementSession session) {
+        Struct expired = session.forge()
+                .block("ESCROW_EXPIRED", "lock_hash", session.attested().variable(CONSUMER, "Consumer", "lock_hash"));
+        return with(chain(session.harness(), CONSUMER), session.identity(CONSUMER), expired);
+    }
+
+    private static long afterDays(SessionHarness harness, long days) {
+        return harness.nowMillis() + days * DAY_SECONDS * SessionHarness.MILLIS_PER_SECOND;
+    }
+
+    @Test
+    void anExpiredEscrowCanPayOthersWhenNobodyCanSettleItAnyMore() {
+        SettlementSession session = SettlementSession.running(5);
+        SettledIncomes incomes = incomes(session.harness());
+        incomes.observe(expired(session));
+        incomes.advance(afterDays(session.harness(), 1));
+        assertEquals(new Totals(700, 300, 0, 1_000), incomes.totals());
+        incomes.advance(afterDays(session.harness(), 33));
+        assertEquals(new Totals(1_000, 0, 0, 1_000), incomes.totals());
+    }
+
+    @Test
+    void whoHidesASettlementAndLetsItsLockExpireHasPaidNevertheless() {
+        SettlementSession session = SettlementSession.running(2);
+        Chain hiding = expired(session);
+        session.endAfter(2 * SettlementSession.HOUR_SECONDS).settled();
+        SettledIncomes incomes = incomes(session.harness());
+        incomes.advance(afterDays(session.harness(), 33));
+        incomes.observe(hiding);
+        assertEquals(new Totals(1_000, 0, 0, 1_000), incomes.totals());
+        incomes.observe(chain(session.harness(), PROVIDER));
+        assertEquals(3, incomes.micros(session.harness().peer(PROVIDER)));
+        assertEquals(200, incomes.chargedMicros(session.id()));
+        assertEquals(new Totals(803, 0, 197, 1_000), incomes.totals());
+    }
+
+    @Test
+    void aLockOnTheChainOfAnotherThanItsConsumerCostsNobodyAnything() {
+        SettlementSession session = settled(2);
+        SessionHarness harness = session.harness();
+        NodeIdentity other = harness.stranger(0);
+        SettledIncomes incomes = incomes(harness);
+        incomes.grant(other.peerId(), 500);
+        incomes.observe(
+                with(Chain.begin(0, other.signer(), other.hasher()), other, harness.block(CONSUMER, "BALANCE_LOCK")));
+        incomes.observe(chain(harness, CONSUMER));
+        assertEquals(800, incomes.holdingsMicros().get(harness.peer(CONSUMER)));
+        assertEquals(500, incomes.holdingsMicros().get(other.peerId()));
     }
 
     /** What the provider's chain shows after a first session, some days before a second one of an hour. */
