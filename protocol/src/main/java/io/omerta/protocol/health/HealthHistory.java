@@ -131,6 +131,7 @@ public final class HealthHistory {
     /** Whenever the peer was asked for something: for its chain, or for its part in a check. */
     private List<Event> queries() {
         List<Event> queries = new ArrayList<>(checks.values());
+        queries.addAll(answers.values());
         silences.forEach((session, silence) -> {
             if (!answers.containsKey(session)) {
                 queries.add(silence);

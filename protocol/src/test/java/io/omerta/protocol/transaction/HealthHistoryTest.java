@@ -271,6 +271,17 @@ class HealthHistoryTest {
     }
 
     @Test
+    void aSilenceIsForgottenAfterThirtyTwoAnswers() {
+        append(silence(3, decision("PASS", 30)));
+        for (int i = 1; i < Suspicion.QUERIES; i++) {
+            check("PASS", 4);
+        }
+        assertEquals(1, suspicion(3, chain).silences());
+        check("PASS", 3);
+        assertEquals(0, suspicion(3, chain).silences());
+    }
+
+    @Test
     void aSignatureOfItsOwnRefutesASilence() {
         Struct decision = decision("PASS", 4);
         append(silence(7, decision));
