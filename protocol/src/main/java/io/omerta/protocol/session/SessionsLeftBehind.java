@@ -16,6 +16,9 @@ public final class SessionsLeftBehind {
     /** Beyond this length an entry is not added to, so that it stays far below the limit of an entry. */
     private static final int ENTRY_BYTES = 1 << 18;
 
+    /** Sessions that one entry names, for the same reason: a node has had any number of them. */
+    private static final int ENTRY_SESSIONS = 2_048;
+
     private final List<byte[]> entries = new ArrayList<>();
     private final List<Remainder.Appended> blocks = new ArrayList<>();
     private int bytes;
@@ -45,7 +48,12 @@ public final class SessionsLeftBehind {
             over.addAll(turn.touched);
         }
         later.forEach(block -> rest.add(host, block.timeMillis(), block.body()));
-        rest.end(host, List.copyOf(over));
+        List<SessionKey> left = List.copyOf(over);
+        while (left.size() > ENTRY_SESSIONS) {
+            rest.end(host, left.subList(0, ENTRY_SESSIONS));
+            left = left.subList(ENTRY_SESSIONS, left.size());
+        }
+        rest.end(host, left);
         return rest.entries;
     }
 
