@@ -141,7 +141,7 @@ public final class FileJournal implements Journal, Closeable {
         boolean isTorn = scan.damage() != null
                 && scan.hasGap(content)
                 && (synced <= scan.goodBytes() || synced > content.limit());
-        doubtful = synced > content.limit() || (isTorn && synced == 0);
+        doubtful = synced > scan.goodBytes() || (isTorn && synced == 0);
         if (scan.damage() != null && !isTorn) {
             if (!recovering) {
                 throw JournalException.damaged(
@@ -150,6 +150,8 @@ public final class FileJournal implements Journal, Closeable {
             if (scan.goodBytes() < JournalFormat.MARK_BYTES) {
                 throw JournalException.foreign(file, scan.damage());
             }
+        }
+        if (recovering && scan.goodBytes() < content.limit()) {
             Files.copy(file, file.resolveSibling(file.getFileName() + ".damaged"), StandardCopyOption.REPLACE_EXISTING);
         }
         checksum = scan.checksum();

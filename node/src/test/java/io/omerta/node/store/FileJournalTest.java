@@ -270,4 +270,37 @@ class FileJournalTest {
         assertEquals(ENTRIES.size(), read(file()).size());
         assertFalse(Files.exists(unfinished));
     }
+
+    @Test
+    void syncedEntriesThatHaveBecomeZerosAreMissed() throws IOException {
+        Path mark = folder.resolve("mark");
+        int firstEnd;
+        try (FileJournal journal = FileJournal.open(file(), mark)) {
+            journal.append(bytes(492));
+            firstEnd = (int) journal.bytes();
+            journal.append(bytes(300));
+            journal.sync();
+        }
+        byte[] damaged = Files.readAllBytes(file());
+        Arrays.fill(damaged, firstEnd, damaged.length, (byte) 0);
+        Files.write(file(), damaged);
+        try (FileJournal journal = FileJournal.open(file(), mark)) {
+            assertEquals(1, journal.readAll().size());
+            assertTrue(journal.isDoubtful());
+        }
+    }
+
+    @Test
+    void aRecoveryKeepsTheFileInWhichASectorIsMissing() throws IOException {
+        try (FileJournal journal = FileJournal.open(file())) {
+            for (int i = 0; i < 20; i++) {
+                journal.append(bytes(300));
+            }
+        }
+        byte[] damaged = Files.readAllBytes(file());
+        Arrays.fill(damaged, 1024, 1536, (byte) 0);
+        Files.write(file(), damaged);
+        FileJournal.recover(file()).close();
+        assertArrayEquals(damaged, Files.readAllBytes(folder.resolve("journal.damaged")));
+    }
 }
