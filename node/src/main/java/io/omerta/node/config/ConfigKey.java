@@ -122,7 +122,7 @@ public record ConfigKey<T>(
             "machines.cpus", "number", "1", "Processors of the largest machine.", true, Offering::count);
 
     public static final ConfigKey<Long> MACHINES_MEMORY = new ConfigKey<>(
-            "machines.memory", "size", "1 GiB", "Memory of the largest machine.", true, Quantity::bytes);
+            "machines.memory", "size", "1 GiB", "Memory of the largest machine.", true, Offering::memory);
 
     public static final ConfigKey<Long> MACHINES_DISK = new ConfigKey<>(
             "machines.disk",
@@ -130,7 +130,7 @@ public record ConfigKey<T>(
             "none",
             "Largest scratch disk of a machine, which is encrypted.",
             true,
-            text -> text.equals("none") ? 0 : Quantity.bytes(text));
+            Offering::disk);
 
     public static final ConfigKey<Integer> MACHINES_HOURS =
             new ConfigKey<>("machines.hours", "1 to 24", "12", "Longest session.", true, Offering::hours);
@@ -160,7 +160,7 @@ public record ConfigKey<T>(
             "system",
             "Who is asked for the names that machines rented by this node look up.",
             false,
-            text -> text.equals("system") ? Optional.empty() : Quantity.addressOrOff(text));
+            Offering::names);
 
     public static final ConfigKey<Optional<InetSocketAddress>> HTTP = new ConfigKey<>(
             "admin.http",

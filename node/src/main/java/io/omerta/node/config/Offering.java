@@ -1,13 +1,20 @@
 package io.omerta.node.config;
 
 import java.math.BigDecimal;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Values about machines, as people write them. Each method throws {@link IllegalArgumentException} with what is allowed. */
 final class Offering {
     private static final int COUNT_MAX = 1_000;
     private static final int HOURS_MAX = 24;
+
+    // The sizes that a machine can have.
+    private static final long MEMORY_BYTES_MIN = 128L << 20;
+    private static final long DISK_BYTES_MIN = 64L << 20;
+    private static final long DISK_BYTES_MAX = 16L << 40;
 
     private Offering() {}
 
@@ -24,6 +31,34 @@ final class Offering {
             return Integer.parseInt(text);
         }
         throw new IllegalArgumentException("it is a number from 1 to " + max);
+    }
+
+    static long memory(String text) {
+        long bytes = Quantity.bytes(text);
+        if (bytes < MEMORY_BYTES_MIN) {
+            throw new IllegalArgumentException("a machine has at least 128 MiB");
+        }
+        return bytes;
+    }
+
+    /** 0 for none. */
+    static long disk(String text) {
+        long bytes = text.equals("none") ? 0 : Quantity.bytes(text);
+        if (bytes != 0 && (bytes < DISK_BYTES_MIN || bytes > DISK_BYTES_MAX)) {
+            throw new IllegalArgumentException("it is none, or 64 MiB to 16384 GiB");
+        }
+        return bytes;
+    }
+
+    /** Nothing stands for this computer's way. */
+    static Optional<InetSocketAddress> names(String text) {
+        return text.equals("system")
+                ? Optional.empty()
+                : Optional.of(
+                        Quantity.addressOrOff(text)
+                                .orElseThrow(
+                                        () -> new IllegalArgumentException(
+                                                "it is system or address:port; a machine that is rented with --allow none looks up no names")));
     }
 
     /** In millionths. */

@@ -55,6 +55,9 @@ final class Quantity {
 
     /** An address of this or another machine; a name is looked up. */
     static InetAddress host(String text) {
+        if (text.isEmpty()) { // which the platform takes for the loopback
+            throw new IllegalArgumentException("an address is written like 0.0.0.0 or 192.168.1.20");
+        }
         try {
             return InetAddress.getByName(text);
         } catch (UnknownHostException e) {

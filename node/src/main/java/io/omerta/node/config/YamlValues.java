@@ -45,6 +45,14 @@ final class YamlValues {
             } else if (first != null && first != JsonToken.VALUE_NULL) {
                 throw read.invalid(parser.currentTokenLocation(), "a configuration consists of keys and their values");
             }
+            for (JsonToken more = parser.nextToken(); more != null; more = parser.nextToken()) {
+                if (more.isStructStart()
+                        || (more != JsonToken.VALUE_NULL && !parser.getText().isEmpty())) {
+                    throw read.invalid(
+                            parser.currentTokenLocation(),
+                            "a configuration is one document; remove the --- before this");
+                }
+            }
         } catch (JsonProcessingException e) {
             throw read.invalid(
                     e.getLocation(),
@@ -95,7 +103,10 @@ final class YamlValues {
     }
 
     private void put(String path, String text, JsonLocation at) {
-        values.put(path, new Given(text, at.getLineNr(), at.getColumnNr()));
+        Given before = values.put(path, new Given(text, at.getLineNr(), at.getColumnNr()));
+        if (before != null) { // once in its section, and once by its whole path
+            throw invalid(at, path + " is given in line " + before.line() + " already");
+        }
     }
 
     private InvalidConfigException invalid(JsonLocation at, String what) {

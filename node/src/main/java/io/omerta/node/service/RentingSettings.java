@@ -39,7 +39,7 @@ final class RentingSettings {
                 config.get(ConfigKey.MACHINES_COUNT),
                 new MachineSize(
                         config.get(ConfigKey.MACHINES_CPUS),
-                        Math.max(MachineSize.MEMORY_BYTES_MIN, config.get(ConfigKey.MACHINES_MEMORY)),
+                        config.get(ConfigKey.MACHINES_MEMORY),
                         config.get(ConfigKey.MACHINES_DISK)),
                 config.get(ConfigKey.MACHINES_HOURS),
                 config.get(ConfigKey.MACHINES_PRICE),

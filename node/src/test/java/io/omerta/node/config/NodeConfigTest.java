@@ -2,8 +2,10 @@ package io.omerta.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.identity.BootstrapPeer;
+import io.omerta.node.machine.MachineSize;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -86,5 +88,33 @@ class NodeConfigTest {
         NodeConfig initial = NodeConfig.initial();
         NodeConfig other = initial.with(ConfigKey.LISTEN_PORT, 1).with(ConfigKey.LOG_LEVEL, ConfigKey.LogLevel.DEBUG);
         assertEquals(List.of("listen.port"), initial.needingRestart(other));
+    }
+
+    @Test
+    void aValueThatWouldNotBeKeptIsRefused() {
+        assertTrue(refusal("machines: {memory: 127 MiB}").endsWith("at least 128 MiB"));
+        assertTrue(refusal("machines: {disk: 63 MiB}").endsWith("64 MiB to 16384 GiB"));
+        assertTrue(refusal("machines: {disk: 16385 GiB}").endsWith("64 MiB to 16384 GiB"));
+        assertTrue(refusal("machines: {names: off}").contains("it is system or address:port"));
+        assertTrue(refusal("listen:\n  address:\n").contains("an address is written like"));
+    }
+
+    @Test
+    void theSmallestAndTheLargestSizesAreThoseOfAMachine() {
+        for (String disk : List.of("none", "64 MiB", "16384 GiB")) {
+            NodeConfig config = NodeConfig.read("omerta.yaml", "machines: {memory: 128 MiB, disk: " + disk + "}");
+            MachineSize size =
+                    new MachineSize(1, config.get(ConfigKey.MACHINES_MEMORY), config.get(ConfigKey.MACHINES_DISK));
+            assertEquals(MachineSize.MEMORY_BYTES_MIN, size.memoryBytes());
+        }
+    }
+
+    @Test
+    void noKeyIsPassedOver() {
+        assertTrue(refusal("log: {level: warn}\n---\nmachines: {price: 7}\n").contains("one document"));
+        assertTrue(refusal("machines.price: 7\nmachines: {price: 2}\n").contains("given in line 1 already"));
+        assertEquals(
+                7,
+                NodeConfig.read("omerta.yaml", "---\nlisten: {port: 7}\n---\n").get(ConfigKey.LISTEN_PORT));
     }
 }
