@@ -2,6 +2,8 @@ package io.omerta.node.wallet;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.Wallet;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -32,7 +34,10 @@ public final class WalletText {
 
     /** The least time that costs so much: prices are rounded down to the micro-credit. */
     private static long served(long micros, long rateMicros) {
-        return (long) Math.ceil(micros / (double) rateMicros * 3_600);
+        return BigDecimal.valueOf(micros)
+                .multiply(BigDecimal.valueOf(3_600))
+                .divide(BigDecimal.valueOf(rateMicros), 0, RoundingMode.CEILING)
+                .longValue();
     }
 
     private static String duration(long seconds) {
