@@ -10,6 +10,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.channel.socket.SocketChannel;
 import io.omerta.node.stream.Reason;
 import io.omerta.node.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -155,10 +156,13 @@ final class SocketPump extends ChannelInboundHandlerAdapter implements Pump {
         ChannelFuture unused = channel.close();
     }
 
-    /** What was written still goes out. */
+    /** What was written is handed to the system first. Who has not got all is reset: an orderly end would say that it has. */
     @Override
     public void lost(Stream lost, Reason reason) {
         reading = true;
+        if (!ended && channel.isOpen() && channel instanceof SocketChannel tcp) {
+            tcp.config().setSoLinger(0);
+        }
         afterWrites(ChannelFutureListener.CLOSE);
     }
 

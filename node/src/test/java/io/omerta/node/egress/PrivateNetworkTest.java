@@ -2,6 +2,7 @@ package io.omerta.node.egress;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.guest.Addresses;
@@ -12,6 +13,9 @@ import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +48,7 @@ class PrivateNetworkTest {
         final ByteArrayOutputStream received = new ByteArrayOutputStream();
         final BlockingQueue<byte[]> whole = new LinkedBlockingQueue<>();
         final Tunnels.Line line;
+        final Egress egress;
         private byte[] toSend = new byte[0];
         private int sent;
 
@@ -55,17 +60,17 @@ class PrivateNetworkTest {
                     .submit(() -> machines.open(session, PEER, true, this))
                     .get();
             int number = network.reserve();
-            consumer.loop()
+            egress = consumer.loop()
                     .submit(() -> Egress.open(
-                                    consumer,
-                                    session,
-                                    PEER,
-                                    EgressRules.of(List.of("none")),
-                                    name -> List.of(),
-                                    Runnable::run,
-                                    (nonce, key, signature) -> {})
-                            .join(network, number))
+                            consumer,
+                            session,
+                            PEER,
+                            EgressRules.of(List.of("none")),
+                            name -> List.of(),
+                            Runnable::run,
+                            (nonce, key, signature) -> {}))
                     .get();
+            consumer.loop().submit(() -> egress.join(network, number)).get();
         }
 
         void connect(int address, int port) {
@@ -106,7 +111,7 @@ class PrivateNetworkTest {
                 stream.write(ByteBuffer.wrap(toSend, sent, room));
                 sent += room;
             }
-            if (sent == toSend.length) {
+            if (sent > 0 && sent == toSend.length) {
                 stream.end();
             }
         }
@@ -219,5 +224,25 @@ class PrivateNetworkTest {
         List<Integer> addresses = new ArrayList<>(DnsMessage.addresses(question, answer));
         assertEquals(addresses.isEmpty() ? DnsMessage.NO_SUCH_NAME : DnsMessage.OK, answer[3] & 15);
         return addresses;
+    }
+
+    @Test
+    void aConnectionThatBreaksInTheMiddleDoesNotEndAsIfAllHadCome() throws Exception {
+        Machine machine = new Machine(new PrivateNetwork());
+        Forward forward = Forward.open(consumer.loop(), machine.egress, 0, 80);
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), forward.port())) {
+            socket.setSoTimeout(30_000);
+            Stream stream = next(machine.asked);
+            machines.run(() -> {
+                stream.accept();
+                stream.write(ByteBuffer.wrap(new byte[] {7}));
+                machine.line.touch();
+            });
+            assertEquals(7, socket.getInputStream().read());
+            machines.run(() -> stream.reset(Reason.ABORTED));
+            assertThrows(SocketException.class, socket.getInputStream()::read);
+        } finally {
+            forward.close();
+        }
     }
 }
