@@ -340,10 +340,12 @@ public final class Job implements AutoCloseable {
             }
             try {
                 int[] exitCode = {0};
-                int unused = machine.run(
-                        script.result(attempt),
-                        output -> exitCode[0] = TaskScript.keep(output, attempt.task(), results));
-                book.ended(attempt, machine.id(), exitCode[0], (System.nanoTime() - began) / 1e9);
+                double[] seconds = {0};
+                int unused = machine.run(script.result(attempt) + script.times(attempt), output -> {
+                    exitCode[0] = TaskScript.keep(output, attempt.task(), results);
+                    seconds[0] = TaskScript.seconds(output).orElse((System.nanoTime() - began) / 1e9);
+                });
+                book.ended(attempt, machine.id(), exitCode[0], seconds[0]);
                 unused = machine.run(script.forget(attempt), output -> {});
                 return true;
             } catch (TaskScript.KeepingException e) {

@@ -9,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What a machine's shell is told. Each attempt has a folder, and whoever makes it runs the task: so one that is asked for again, after
@@ -17,6 +20,7 @@ import java.util.List;
 final class TaskScript {
     private static final int HEADER_BYTES_MAX = 100;
     private static final String MARK = "omerta";
+    private static final Pattern TIMES = Pattern.compile("([0-9]+\\.[0-9]+) ([0-9]+\\.[0-9]+)\n");
 
     private final JobOrder order;
     private final String folder;
@@ -48,8 +52,12 @@ final class TaskScript {
                         until [ -f "FOLDER/$1/code" ]; do sleep 1; done
                         return
                     fi
-                    (cd; exec sh -c "$2") </dev/null >"FOLDER/$1/out" 2>"FOLDER/$1/err"
-                    echo $? >"FOLDER/$1/code.new"; mv "FOLDER/$1/code.new" "FOLDER/$1/code"
+                    read omerta_began omerta_idle </proc/uptime
+                  (cd; exec sh -c "$2") </dev/null >"FOLDER/$1/out" 2>"FOLDER/$1/err"
+                  echo $? >"FOLDER/$1/code.new"
+                  read omerta_ended omerta_idle </proc/uptime
+                  echo "$omerta_began $omerta_ended" >"FOLDER/$1/times"
+                  mv "FOLDER/$1/code.new" "FOLDER/$1/code"
                 }
                 """
                 .replace("FOLDER", folder);
@@ -75,7 +83,10 @@ final class TaskScript {
                 + inBackground(". \"$QUEUE\"");
     }
 
-    /** Runs one attempt unless that is done or will be, waits for its end and writes what came of it. */
+    /**
+     * Runs one attempt unless that is done or will be, waits for its end and writes what came of it: no more than it announces, for
+     * what a task has left in the background may go on writing.
+     */
     String result(Attempt attempt) {
         String own = folder + "/" + attempt.name();
         // Without a queue, kill must not be asked: that of BusyBox takes an empty word for its own group.
@@ -92,11 +103,25 @@ final class TaskScript {
                 fi
                 sleep 0.2 2>/dev/null || sleep 1
                 done
-                echo MARK $(cat OWN/code) $(wc -c <OWN/out) $(wc -c <OWN/err)
-                cat OWN/out OWN/err
+                set -- $(cat OWN/code) $(wc -c <OWN/out) $(wc -c <OWN/err)
+                echo MARK "$@"
+                head -c "$2" OWN/out; head -c "$3" OWN/err
                 """
                         .replace("OWN", own)
                         .replace("MARK", MARK);
+    }
+
+    /** Writes when an attempt began and ended, by the machine's clock: this node may have been away. */
+    String times(Attempt attempt) {
+        return "cat " + folder + "/" + attempt.name() + "/times 2>/dev/null\n";
+    }
+
+    /** How long an attempt took by its {@link #times}; nothing if the machine has not written them down. */
+    static OptionalDouble seconds(InputStream output) throws IOException {
+        Matcher times = TIMES.matcher(new String(output.readNBytes(HEADER_BYTES_MAX), StandardCharsets.UTF_8));
+        return times.matches()
+                ? OptionalDouble.of(Double.parseDouble(times.group(2)) - Double.parseDouble(times.group(1)))
+                : OptionalDouble.empty();
     }
 
     /** Frees what the results of an attempt take. */

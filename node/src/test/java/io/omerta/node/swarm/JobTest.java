@@ -2,6 +2,7 @@ package io.omerta.node.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
@@ -150,5 +151,33 @@ class JobTest {
         job.end();
         await(view -> fleet.rented() == 0);
         assertEquals(Job.State.ENDED, job.state());
+    }
+
+    @Test
+    void theTimeOfATaskIsItsOwnThoughTheNodeWasAway() throws Exception {
+        assumeTrue(Files.exists(Path.of("/proc/uptime")), "machines run Linux");
+        fleet.add(1, 1);
+        start(2, noting("1.5"), 1, Long.MAX_VALUE, true);
+        await(Job.View::isAlone);
+        job.close();
+        await(view -> Files.exists(folder.resolve("machines/m0/omerta-abc/1.1/code")));
+        fleet.reconnect();
+        start(2, noting("1.5"), 1, Long.MAX_VALUE, true);
+        for (TaskEnd end : await(view -> view.state() == Job.State.DONE).ends()) {
+            assertTrue(end.seconds() > 1.45 && end.seconds() < 30, end.toString());
+        }
+    }
+
+    @Test
+    void whatATaskLeavesWritingDoesNotGetIntoItsErrors() throws Exception {
+        fleet.add(1, 1);
+        start(
+                1,
+                "echo trouble >&2; (i=0; while [ $i -lt 400000 ]; do echo late; i=$((i+1)); done) & :",
+                1,
+                Long.MAX_VALUE,
+                false);
+        await(view -> view.state() == Job.State.DONE);
+        assertEquals("trouble\n", Files.readString(job.results().resolve("0.err")));
     }
 }
