@@ -70,7 +70,7 @@ final class JobFleet implements Fleet {
 
     @Override
     public long spentMicros() {
-        return rented().stream()
+        return tenant.ever(wish.network()).stream()
                 .mapToLong(rented -> {
                     Payment.Standing standing = tenant.standing(rented);
                     return standing.stage() == Payment.Stage.OVER

@@ -189,8 +189,10 @@ public final class Office implements ComputePort, AutoCloseable {
             rentals.serve(peer::command);
         }
         WishReader wishes = new WishReader(mine);
+        Path swarms = setup.folder().resolve("swarms");
+        mine.remember(network -> Jobs.isKept(swarms, network));
         Jobs ofOwner = Jobs.open(
-                setup.folder().resolve("swarms"),
+                swarms,
                 order -> new JobFleet(mine, socket, wishes.read(order.machine()).in(order)),
                 setup.log());
         jobs = ofOwner;

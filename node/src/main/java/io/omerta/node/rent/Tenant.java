@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +70,8 @@ public final class Tenant implements AutoCloseable {
                 return thread;
             });
 
+    private volatile Predicate<String> remembered = network -> false;
+
     /**
      * Goes on with the machines that an earlier life of the node has rented.
      *
@@ -85,7 +88,10 @@ public final class Tenant implements AutoCloseable {
                     files.filter(each -> each.toString().endsWith(".json")).toList()) {
                 Rented rented = Rented.read(file);
                 known.put(rented.session(), rented);
-                if (ports.payment().standing(rented.session()).stage() != Payment.Stage.OVER) {
+                Payment.Stage stage = standing(rented).stage();
+                // Of an old session the journal may say nothing any more.
+                boolean isGone = stage == Payment.Stage.LOCKING && isOld(rented, System.currentTimeMillis());
+                if (stage != Payment.Stage.OVER && !isGone) {
                     tenancies.put(rented.session(), tenancy(rented));
                 }
             }
@@ -235,8 +241,27 @@ public final class Tenant implements AutoCloseable {
 
     /** All machines that are rented, or were until lately. */
     public List<Rented> list() {
+        long nowMillis = System.currentTimeMillis();
         return known.values().stream()
+                .filter(rented -> !isOld(rented, nowMillis))
                 .sorted(Comparator.comparingLong(Rented::sinceMillis))
+                .toList();
+    }
+
+    private boolean isOld(Rented rented, long nowMillis) {
+        return !tenancies.containsKey(rented.session())
+                && nowMillis - rented.sinceMillis() > LISTED_MILLIS + rented.seconds() * 1_000;
+    }
+
+    /** Lets the machines of some private networks be remembered however old they are: what they have cost still counts. */
+    void remember(Predicate<String> theirNetworks) {
+        remembered = theirNetworks;
+    }
+
+    /** All machines of a private network that are remembered, listed or not. */
+    List<Rented> ever(String network) {
+        return known.values().stream()
+                .filter(rented -> rented.network().equals(network))
                 .toList();
     }
 
@@ -333,8 +358,7 @@ public final class Tenant implements AutoCloseable {
             }
         }
         for (Rented rented : List.copyOf(known.values())) {
-            if (!tenancies.containsKey(rented.session())
-                    && nowMillis - rented.sinceMillis() > LISTED_MILLIS + rented.seconds() * 1_000) {
+            if (isOld(rented, nowMillis) && (rented.network().isEmpty() || !remembered.test(rented.network()))) {
                 known.remove(rented.session());
                 deleteQuietly(rented);
             }

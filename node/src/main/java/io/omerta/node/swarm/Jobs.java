@@ -54,6 +54,11 @@ public final class Jobs implements AutoCloseable {
         return all;
     }
 
+    /** Whether a folder has the job of an id, opened or not. */
+    public static boolean isKept(Path folder, String id) {
+        return Files.isDirectory(folder.resolve(id));
+    }
+
     private Job start(JobOrder order, Path own) throws IOException {
         Job job = Job.start(order, own, fleets.apply(order), TICK_MILLIS);
         jobs.put(order.id(), job);

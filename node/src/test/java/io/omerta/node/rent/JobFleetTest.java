@@ -1,0 +1,64 @@
+package io.omerta.node.rent;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.MachineSize;
+import io.omerta.node.tunnel.Tunnels;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JobFleetTest {
+    private static final PeerId PEER = PeerId.of(new byte[PeerId.BYTES]);
+    private static final Hash SESSION = Hash.of(new byte[Hash.BYTES]);
+    private static final MachineSize SIZE = new MachineSize(1, 256L << 20);
+
+    /** Every session is over, and has cost 7 micro-credits. */
+    private static final class Paid implements Payment {
+        @Override
+        public void begin(Purchase purchase) {}
+
+        @Override
+        public Standing standing(Hash session) {
+            return new Standing(Stage.OVER, "", 7);
+        }
+
+        @Override
+        public void end(Hash session) {}
+    }
+
+    @Test
+    void whatAMachineHasCostCountsForAsLongAsItsJobIsKept(@TempDir Path folder) throws IOException {
+        long twoDaysAgo = System.currentTimeMillis() - 2 * 86_400_000;
+        new Rented(SESSION, PEER, "small", SIZE, 1, 3_600, List.of("none"), "abc", 0, twoDaysAgo, "").write(folder);
+        try (Tunnels tunnels = new Tunnels((to, message) -> {});
+                Tenant tenant = new Tenant(
+                        new Tenant.Ports(
+                                PEER,
+                                new Paid(),
+                                (peer, question, patience) -> new CompletableFuture<>(),
+                                List::of,
+                                tunnels,
+                                name -> List.of()),
+                        new ImageStore(folder.resolve("images")),
+                        folder)) {
+            JobFleet fleet = new JobFleet(
+                    tenant, folder.resolve("socket"), new Wish(List.of(), "small", SIZE, 3_600, 1, List.of(), "abc"));
+            tenant.remember("abc"::equals);
+            tenant.look();
+            assertEquals(7, fleet.spentMicros());
+            assertEquals(List.of(), tenant.list(), "it is listed for a day");
+            tenant.remember(network -> false);
+            tenant.look();
+            assertFalse(Files.exists(Rented.file(folder, SESSION)));
+        }
+    }
+}
