@@ -29,9 +29,11 @@ final class ChildProgram implements ScenarioTools.Program {
             CompletableFuture<String> notes =
                     CompletableFuture.supplyAsync(() -> text(process.errorReader(StandardCharsets.UTF_8), say));
             if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
-                process.destroy();
+                // By its handle: ending the process itself closes the streams on which it says what it has.
+                process.toHandle().destroy();
                 if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                    process.destroyForcibly().waitFor();
+                    process.toHandle().destroyForcibly();
+                    process.waitFor();
                 }
             }
             return new ScenarioTools.Output(process.exitValue(), results.join(), notes.join());

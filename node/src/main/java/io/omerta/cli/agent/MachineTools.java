@@ -8,12 +8,14 @@ import io.omerta.node.machine.MachineSize;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.rent.RentingSteps;
 import io.omerta.node.rent.Wish;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
@@ -152,8 +154,12 @@ public final class MachineTools {
                 allow,
                 "");
         String id = "";
+        List<String> locked = new ArrayList<>();
         try {
-            id = machines.rent(wish, say);
+            id = machines.rent(wish, line -> {
+                RentingSteps.locked(line).ifPresent(locked::add);
+                say.accept(line);
+            });
         } catch (RentException e) {
             throw microsPerHour < priceMax && isBelowAllOffers(microsPerHour)
                     ? new ToolException(
@@ -161,14 +167,27 @@ public final class MachineTools {
                                     + " credits an hour for so long a time, and every machine costs more: ask for fewer minutes")
                     : e;
         } finally {
-            if (id.isEmpty()) {
+            if (id.isEmpty() && locked.isEmpty()) {
                 spending.dropped(reservation);
+            } else if (id.isEmpty()) {
+                // A machine that runs is paid for, also if it never lets its consumer in.
+                spending.rented(reservation, locked.get(0), priceOf(locked.get(0), microsPerHour));
+                spending.released(locked.get(0));
             }
         }
         JsonNode machine = entry(id);
         spending.rented(
                 reservation, id, Credits.parse(machine.path("credits_per_hour").asText()));
         return withMoney().setAll((ObjectNode) machine).toPrettyString();
+    }
+
+    /** What an hour of a machine costs; the most that it may if the node does not say. */
+    private long priceOf(String id, long microsPerHourMax) {
+        try {
+            return Credits.parse(entry(id).path("credits_per_hour").asText());
+        } catch (IOException | ToolException unknown) {
+            return microsPerHourMax;
+        }
     }
 
     private boolean isBelowAllOffers(long microsPerHour) throws IOException {

@@ -173,10 +173,20 @@ public final class ScenarioTools {
             open.seek(offset);
             byte[] part = new byte[(int) Math.max(0, Math.min(ANSWER_BYTES_MAX, open.length() - offset))];
             open.readFully(part);
-            long next = offset + part.length;
-            return new String(part, StandardCharsets.UTF_8)
+            int length = offset + part.length < open.length() ? wholeCharacters(part, open.read()) : part.length;
+            long next = offset + length;
+            return new String(part, 0, length, StandardCharsets.UTF_8)
                     + (next < open.length() ? "\n... (go on with offset " + next + " of " + open.length() + ")" : "");
         }
+    }
+
+    /** The length of a part without the beginning of a character of UTF-8, up to three bytes, that the next byte belongs to. */
+    private static int wholeCharacters(byte[] part, int next) {
+        int length = part.length;
+        for (int octet = next; (octet & 0xc0) == 0x80 && length > part.length - 3; octet = part[length]) {
+            length--;
+        }
+        return length;
     }
 
     /** An agent that may read results is not to read everything else through them. */

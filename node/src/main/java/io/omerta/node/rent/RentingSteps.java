@@ -8,6 +8,7 @@ import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** One request for a machine, from the offers to the greeting of its SSH server. */
@@ -26,6 +27,8 @@ public final class RentingSteps {
     private static final long TELL_NANOS = 5_000_000_000L;
     private static final int SALT_BYTES = 32;
     private static final int CONSOLE_LINES = 12;
+    private static final String LOCKED = "locked; the machine ";
+    private static final String BOOTS = " boots";
 
     private final Tenant tenant;
     private final Tenant.Ports ports;
@@ -39,6 +42,13 @@ public final class RentingSteps {
         this.wish = wish;
         this.image = image;
         this.say = say;
+    }
+
+    /** The id of the machine if a line says that money is locked for it: from then on it may cost something, whatever comes of it. */
+    public static Optional<String> locked(String line) {
+        return line.startsWith(LOCKED) && line.endsWith(BOOTS)
+                ? Optional.of(line.substring(LOCKED.length(), line.length() - BOOTS.length()))
+                : Optional.empty();
     }
 
     Rented take() throws IOException {
@@ -189,7 +199,7 @@ public final class RentingSteps {
                             rented.microsPerHour(),
                             wish.mayLeave()));
             await(rented, Payment.Stage.LOCKED);
-            say.line("locked; the machine " + rented.id() + " boots");
+            say.line(LOCKED + rented.id() + BOOTS);
             await(rented, Payment.Stage.RUNNING);
             if (ports.payment()
                     .made(rented.session())

@@ -87,4 +87,13 @@ class MachineToolsTest {
         assertThrows(RentException.class, () -> call("machine_rent", Map.of("minutes", 10)));
         assertEquals("10", json("machine_offers", Map.of()).path("credits_left").asText());
     }
+
+    @Test
+    void aMachineThatRanAndLetNobodyInCountsWithItsTime() throws Exception {
+        node.refuseAfterBoot("the machine runs, but its SSH server does not answer");
+        assertThrows(RentException.class, () -> call("machine_rent", Map.of("minutes", 30)));
+        long left = Credits.parse(
+                json("machine_offers", Map.of()).path("credits_left").asText());
+        assertTrue(left < 10 * Credits.MICROS && left > 9.9 * Credits.MICROS, "" + left);
+    }
 }

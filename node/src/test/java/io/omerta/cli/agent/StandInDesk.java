@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.LockSupport;
 
 /** Answers like a node that rents machines for 2 credits an hour, and has none. */
 final class StandInDesk implements AutoCloseable {
@@ -26,6 +27,7 @@ final class StandInDesk implements AutoCloseable {
     private final Map<String, JsonNode> asked = new ConcurrentHashMap<>();
     private final Map<String, ObjectNode> machines = new ConcurrentSkipListMap<>();
     private volatile String refusal = "";
+    private volatile boolean booting;
 
     private StandInDesk(ServerSocketChannel server) {
         this.server = server;
@@ -53,6 +55,12 @@ final class StandInDesk implements AutoCloseable {
         refusal = reason;
     }
 
+    /** Lets machines run for a moment before nothing comes of them. */
+    void refuseAfterBoot(String reason) {
+        booting = true;
+        refuse(reason);
+    }
+
     /** A machine that its owner has rented without any agent. */
     String rentedByHand() {
         String id = "%012x".formatted(0xABC + machines.size());
@@ -68,6 +76,11 @@ final class StandInDesk implements AutoCloseable {
                 BufferedReader in = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
                 JsonNode command = JSON.readTree(in.readLine());
                 asked.put(command.path("command").asText(), command);
+                if (booting && command.path("command").asText().equals("request")) {
+                    String line = "{\"say\":\"locked; the machine " + rentedByHand() + " boots\"}\n";
+                    channel.write(ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8)));
+                    LockSupport.parkNanos(50_000_000);
+                }
                 String answer = JSON.writeValueAsString(answer(command)) + "\n";
                 channel.write(ByteBuffer.wrap(answer.getBytes(StandardCharsets.UTF_8)));
             } catch (IOException closed) {
