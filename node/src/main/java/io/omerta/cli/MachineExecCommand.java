@@ -1,11 +1,12 @@
 package io.omerta.cli;
 
-import io.omerta.node.rent.RentedMachines;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Runs a command on a machine. */
 @Command(
@@ -13,6 +14,9 @@ import picocli.CommandLine.Parameters;
         description = "Run a command on a machine, with this one's input and output. The exit code is the command's.",
         sortOptions = false)
 final class MachineExecCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
     @Mixin
     private MachineDeskOptions desk;
 
@@ -28,6 +32,6 @@ final class MachineExecCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return MachineSsh.run(MachineSsh.to(desk, id).command(false, List.of(RentedMachines.line(command))));
+        return MachineSsh.run(MachineSsh.to(desk, id).command(false, List.of(RemoteCommand.line(spec, command))));
     }
 }

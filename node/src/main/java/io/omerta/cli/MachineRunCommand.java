@@ -2,12 +2,13 @@ package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.rent.DeskClient;
-import io.omerta.node.rent.RentedMachines;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Rents a machine for one command. */
 @Command(
@@ -16,6 +17,9 @@ import picocli.CommandLine.Parameters;
         sortOptions = false)
 final class MachineRunCommand implements Callable<Integer> {
     private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private MachineDeskOptions desk;
@@ -35,7 +39,8 @@ final class MachineRunCommand implements Callable<Integer> {
         JsonNode rented = desk.ask(wish.command(), terminal.err()::println);
         String id = rented.path("id").asText();
         EndHook release = EndHook.add(() -> release(id));
-        int exitCode = MachineSsh.run(MachineSsh.to(desk, id).command(false, List.of(RentedMachines.line(command))));
+        int exitCode =
+                MachineSsh.run(MachineSsh.to(desk, id).command(false, List.of(RemoteCommand.line(spec, command))));
         release.remove();
         release(id);
         return exitCode;

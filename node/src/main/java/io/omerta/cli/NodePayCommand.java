@@ -20,7 +20,11 @@ final class NodePayCommand implements Callable<Integer> {
     /** A peer that is there answers in less; one that is not gets its money later. */
     private static final long PATIENCE_NANOS = 15_000_000_000L;
 
+    /** Longer than a payment waits for the account's last lock, after which it fails. */
+    private static final long SIGNING_NANOS = 75_000_000_000L;
+
     private final Terminal terminal;
+    private final long signingNanos;
 
     @Parameters(index = "0", paramLabel = "PEER", description = "Id of the peer, long or short, or its name.")
     private String peer = "";
@@ -35,18 +39,22 @@ final class NodePayCommand implements Callable<Integer> {
     private boolean json;
 
     NodePayCommand(Terminal terminal) {
+        this(terminal, SIGNING_NANOS);
+    }
+
+    /** @param signingNanos how long it waits for the payment to be signed */
+    NodePayCommand(Terminal terminal, long signingNanos) {
         this.terminal = terminal;
+        this.signingNanos = signingNanos;
     }
 
     @Override
     public Integer call() throws JsonProcessingException, InterruptedException {
         JsonNode payment = ask(command("pay").put("peer", peer).put("amount", amount));
         String session = payment.path("session").asText();
-        long until = System.nanoTime() + PATIENCE_NANOS;
-        while (!payment.path("state").asText().matches("paid|failed") && System.nanoTime() < until) {
-            Thread.sleep(POLL_MILLIS);
-            payment = ask(command("payment").put("session", session));
-        }
+        payment = after(payment, "signing", signingNanos);
+        payment = after(payment, "signed", PATIENCE_NANOS);
+        boolean isSigning = payment.path("state").asText().equals("signing");
         if (payment.path("state").asText().equals("failed")) {
             throw new InvalidInputException(
                     "nothing was paid: " + payment.path("why").asText());
@@ -55,13 +63,29 @@ final class NodePayCommand implements Callable<Integer> {
             terminal.out().println(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(payment));
         } else if (payment.path("state").asText().equals("paid")) {
             terminal.out().println("paid: " + peer + " can spend it in an hour");
+        } else if (isSigning) {
+            terminal.out()
+                    .println(
+                            "not paid yet: this node's witnesses have not signed. It goes on asking them, so do not pay"
+                                    + " again; \"omerta node tx " + session + "\" shows how far it is");
         } else {
             terminal.out()
                     .println("signed: " + peer
                             + " has not answered yet; it gets the money if it does within a day, or else it"
                             + " comes back");
         }
-        return CliExit.HELD.code();
+        return (isSigning ? CliExit.INCONCLUSIVE : CliExit.HELD).code();
+    }
+
+    /** How a payment stands when it is not in a state any more, or the time is over. */
+    private JsonNode after(JsonNode payment, String state, long patienceNanos) throws InterruptedException {
+        long until = System.nanoTime() + patienceNanos;
+        JsonNode now = payment;
+        while (now.path("state").asText().equals(state) && System.nanoTime() - until < 0) {
+            Thread.sleep(POLL_MILLIS);
+            now = ask(command("payment").put("session", payment.path("session").asText()));
+        }
+        return now;
     }
 
     private static ObjectNode command(String name) {

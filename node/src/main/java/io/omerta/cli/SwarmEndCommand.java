@@ -36,8 +36,8 @@ final class SwarmEndCommand implements Callable<Integer> {
             JsonNode unused = desk.ask(DeskClient.command("swarm_forget").put("id", id));
         }
         terminal.out()
-                .println("job " + job.path("id").asText() + " is over: "
-                        + job.path("ends").size() + " of " + job.path("tasks").asInt() + " tasks are done");
+                .println("job " + job.path("id").asText() + " is over: " + SwarmResults.done(job) + " of "
+                        + job.path("tasks").asInt() + " tasks are done");
         return CliExit.HELD.code();
     }
 }

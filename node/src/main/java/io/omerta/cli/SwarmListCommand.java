@@ -39,7 +39,7 @@ final class SwarmListCommand implements Callable<Integer> {
                         job.path("id").asText(),
                         job.path("state").asText(),
                         job.path("tasks").asText(),
-                        "" + job.path("ends").size(),
+                        "" + SwarmResults.done(job),
                         job.path("running").asText(),
                         job.path("machines").asText(),
                         job.path("credits_at_most").asText(),

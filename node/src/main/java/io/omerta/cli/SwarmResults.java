@@ -5,14 +5,14 @@ import io.omerta.node.rent.DeskClient;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ final class SwarmResults {
     private final Terminal terminal;
     private final MachineDeskOptions desk;
     private final @Nullable Path out;
-    private final Map<Integer, JsonNode> ends = new TreeMap<>();
+    private final NavigableMap<Integer, JsonNode> ends = new TreeMap<>();
     private long lines;
     private int printed;
 
@@ -82,17 +82,28 @@ final class SwarmResults {
                 + (waitingFor.isEmpty() ? "" : "; " + waitingFor));
     }
 
-    /** Waits until the machines have all that is to be done. */
-    void awaitDeparture(String id) throws InterruptedException {
+    /** Waits until the machines have all that is to be done; gives false if the job is ended before. */
+    boolean awaitDeparture(String id) throws InterruptedException {
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            for (JsonNode view = look(id);
-                    view.path("state").asText().equals("running")
-                            && !view.path("goes_on_alone").asBoolean();
-                    view = look(id)) {
+            while (true) {
+                JsonNode view = look(id);
                 take(view, progress);
+                String state = view.path("state").asText();
+                if (!state.equals("running") || view.path("goes_on_alone").asBoolean()) {
+                    return !state.equals("ended");
+                }
                 Thread.sleep(POLL_MILLIS);
             }
         }
+    }
+
+    /** How many tasks of a job have brought a result, by a view that has all ends. */
+    static int done(JsonNode view) {
+        int done = 0;
+        for (JsonNode end : view.path("ends")) {
+            done += end.path("given_up").asBoolean() ? 0 : 1;
+        }
+        return done;
     }
 
     /** Waits for the end of a job; gives how it stands then. */
@@ -102,8 +113,9 @@ final class SwarmResults {
             while (true) {
                 view = look(id);
                 take(view, progress);
-                bringOut(Path.of(view.path("results").asText()), progress);
-                if (!view.path("state").asText().equals("running")) {
+                boolean isOver = !view.path("state").asText().equals("running");
+                bringOut(Path.of(view.path("results").asText()), isOver, progress);
+                if (isOver) {
                     break;
                 }
                 Thread.sleep(POLL_MILLIS);
@@ -112,10 +124,11 @@ final class SwarmResults {
         return view;
     }
 
-    /** What comes later waits for what comes first. */
-    private void bringOut(Path results, ProgressLine progress) {
-        for (JsonNode end = ends.get(printed); end != null; end = ends.get(++printed)) {
-            if (!end.path("given_up").asBoolean()) {
+    /** What comes later waits for what comes first, as long as that may still come. */
+    private void bringOut(Path results, boolean isOver, ProgressLine progress) {
+        for (; ends.containsKey(printed) || (isOver && ends.higherKey(printed) != null); printed++) {
+            JsonNode end = ends.get(printed);
+            if (end != null && !end.path("given_up").asBoolean()) {
                 progress.close();
                 try {
                     bringOut(results, printed);
@@ -133,9 +146,11 @@ final class SwarmResults {
             if (out != null) {
                 Files.copy(file, out.resolve(task + kind), StandardCopyOption.REPLACE_EXISTING);
             } else {
-                OutputStream stream = (kind.equals(".out") ? terminal.out() : terminal.err()).stream();
+                PrintStream stream = (kind.equals(".out") ? terminal.out() : terminal.err()).stream();
                 Files.copy(file, stream);
-                stream.flush();
+                if (stream.checkError()) {
+                    throw new IOException("the disk of the output is full, or nobody reads it");
+                }
             }
         }
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.DeskClient;
-import io.omerta.node.rent.RentedMachines;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,8 +11,10 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Runs a command many times. */
 @Command(
@@ -26,6 +27,9 @@ import picocli.CommandLine.Parameters;
         sortOptions = false)
 final class SwarmRunCommand implements Callable<Integer> {
     private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private MachineDeskOptions desk;
@@ -89,7 +93,7 @@ final class SwarmRunCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ObjectNode order = DeskClient.command("swarm_run")
                 .put("count", count)
-                .put("line", RentedMachines.line(command))
+                .put("line", RemoteCommand.line(spec, command))
                 .put("each", each)
                 .put("machines", machines)
                 .put("tries", tries)
@@ -107,8 +111,15 @@ final class SwarmRunCommand implements Callable<Integer> {
         String id = begun.path("id").asText();
         terminal.err().println("job " + id);
         if (detached) {
-            results.awaitDeparture(id);
-            terminal.err().println("next: omerta swarm results " + id);
+            if (!results.awaitDeparture(id)) {
+                terminal.err()
+                        .println(
+                                "the job has ended before its machines had all tasks; what was done is kept: omerta swarm results "
+                                        + id);
+                terminal.out().println(id);
+                return CliExit.INCONCLUSIVE.code();
+            }
+            terminal.err().println("next: omerta swarm results " + id + (out == null ? "" : " --out " + out));
             terminal.out().println(id);
             return CliExit.HELD.code();
         }
