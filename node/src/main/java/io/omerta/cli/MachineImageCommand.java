@@ -6,6 +6,7 @@ import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.RootDisk;
 import io.omerta.node.machine.SmallImage;
+import io.omerta.node.service.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +20,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The images that machines start from. */
 @Command(name = "image", description = "List the images that machines start from.", sortOptions = false)
@@ -28,6 +31,9 @@ final class MachineImageCommand implements Callable<Integer> {
     private static final String SMALL = "small";
 
     private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private NodeFolderOptions node;
@@ -43,9 +49,14 @@ final class MachineImageCommand implements Callable<Integer> {
                 .addSubcommand(new Add(terminal));
     }
 
-    private static ImageStore store(NodeFolderOptions node) throws IOException {
-        node.folder().requireNode();
-        return new ImageStore(node.folder().images());
+    /** "image" is a command itself, so the folder may be named before the one that follows it. */
+    private static ImageStore store(CommandSpec spec, NodeFolderOptions node) throws IOException {
+        boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--data");
+        NodeFolder folder = !isNamed && spec.parent().userObject() instanceof MachineImageCommand before
+                ? before.node.folder()
+                : node.folder();
+        folder.requireNode();
+        return new ImageStore(folder.images());
     }
 
     private static void describe(Terminal terminal, String name, Image image) {
@@ -56,7 +67,7 @@ final class MachineImageCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ImageStore store = store(node);
+        ImageStore store = store(spec, node);
         Set<String> names = store.names();
         if (names.isEmpty()) {
             terminal.out().println("there is none; \"omerta machine image make\" makes one");
@@ -79,6 +90,9 @@ final class MachineImageCommand implements Callable<Integer> {
     private static final class Make implements Callable<Integer> {
         private final Terminal terminal;
 
+        @Spec
+        private CommandSpec spec;
+
         @Mixin
         private NodeFolderOptions node;
 
@@ -95,7 +109,7 @@ final class MachineImageCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws IOException {
-            ImageStore store = store(node);
+            ImageStore store = store(spec, node);
             try {
                 ImageStore.requireName(name);
                 Image image = SmallImage.make(store, terminal.err()::println);
@@ -115,6 +129,9 @@ final class MachineImageCommand implements Callable<Integer> {
             sortOptions = false)
     private static final class Add implements Callable<Integer> {
         private final Terminal terminal;
+
+        @Spec
+        private CommandSpec spec;
 
         @Mixin
         private NodeFolderOptions node;
@@ -212,7 +229,7 @@ final class MachineImageCommand implements Callable<Integer> {
 
         @Override
         public Integer call() throws IOException {
-            ImageStore store = store(node);
+            ImageStore store = store(spec, node);
             try {
                 ImageStore.requireName(name);
                 Image image = new Image(parts(store));

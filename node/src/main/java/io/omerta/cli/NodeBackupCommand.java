@@ -36,7 +36,7 @@ final class NodeBackupCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         long bytes = NodeBackup.write(
-                node.folder(), file.toAbsolutePath(), node.passphrase(), NodeIdentityOptions.firstLine(sealFile));
+                node.folder(), file.toAbsolutePath(), node.passphrase(), NodeIdentityOptions.sealing(sealFile));
         terminal.out().println("backup: " + file + ", " + bytes + " bytes");
         return CliExit.HELD.code();
     }

@@ -27,7 +27,7 @@ final class NodeIdentityCommand implements Callable<Integer> {
         terminal.out()
                 .println("peer: "
                         + node.folder()
-                                .prepare(node.passphrase(), new SecureRandom())
+                                .prepare(node.newPassphrase(), new SecureRandom())
                                 .toHex());
         return CliExit.HELD.code();
     }

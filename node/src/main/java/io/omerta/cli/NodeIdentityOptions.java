@@ -29,6 +29,21 @@ final class NodeIdentityOptions {
         return firstLine(passphraseFile);
     }
 
+    /** The same for a command that makes the identity if there is none. */
+    char @Nullable [] newPassphrase() {
+        return Files.exists(folder().root().resolve("identity.key")) ? passphrase() : sealing(passphraseFile);
+    }
+
+    /** The passphrase in a file, for something that is sealed now; null without one. */
+    static char @Nullable [] sealing(@Nullable Path file) {
+        char[] passphrase = firstLine(file);
+        if (passphrase != null && passphrase.length == 0) {
+            throw new InvalidInputException(
+                    file + ": its first line is empty, which would seal nothing; write the passphrase there");
+        }
+        return passphrase;
+    }
+
     /** The passphrase in a file; null without one. */
     static char @Nullable [] firstLine(@Nullable Path file) {
         if (file == null) {

@@ -68,7 +68,7 @@ final class NodeInitCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
-        create(terminal, node.folder(), new NetworkKey(network), node.passphrase(), self -> {
+        PeerId made = create(terminal, node.folder(), new NetworkKey(network), node.newPassphrase(), self -> {
             if (own > 0) {
                 accounts.putIfAbsent(self, own);
             }
@@ -79,8 +79,8 @@ final class NodeInitCommand implements Callable<Integer> {
                 .println(
                         all == 0
                                 ? "money: none, so that nothing can be rented for money in this network"
-                                : "money: " + Amount.text(own) + " credits of " + Amount.text(all)
-                                        + " in the network; \"omerta node pay\" gives others some");
+                                : "money: " + Amount.text(accounts.getOrDefault(made, 0L)) + " credits of "
+                                        + Amount.text(all) + " in the network; \"omerta node pay\" gives others some");
         return CliExit.HELD.code();
     }
 
@@ -107,7 +107,7 @@ final class NodeInitCommand implements Callable<Integer> {
     }
 
     /** Makes a node of a network and says who it is. */
-    static void create(
+    static PeerId create(
             Terminal terminal,
             NodeFolder folder,
             NetworkKey network,
@@ -119,5 +119,6 @@ final class NodeInitCommand implements Callable<Integer> {
         terminal.out().println("short id: " + ShortPeerId.of(signer.peerId()).hex());
         terminal.out().println("network: " + network.networkId());
         terminal.out().println("configuration: " + folder.config());
+        return signer.peerId();
     }
 }

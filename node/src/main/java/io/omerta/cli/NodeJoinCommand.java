@@ -32,7 +32,7 @@ final class NodeJoinCommand implements Callable<Integer> {
     public Integer call() {
         Invite read = InviteLink.parse(invite, Instant.now());
         NetworkTerms terms = AgreedTerms.of(read);
-        NodeInitCommand.create(terminal, node.folder(), read.key(), node.passphrase(), self -> terms);
+        NodeInitCommand.create(terminal, node.folder(), read.key(), node.newPassphrase(), self -> terms);
         node.folder().introduce(read.bootstrap());
         return CliExit.HELD.code();
     }

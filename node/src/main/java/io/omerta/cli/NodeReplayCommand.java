@@ -35,6 +35,12 @@ final class NodeReplayCommand implements Callable<Integer> {
                 recording == null ? folder.recording() : recording,
                 NodeConfig.read(folder.config()),
                 node.passphrase());
+        if (result.difference() == null && result.steps() == 0) {
+            terminal.out()
+                    .println("nothing was compared: the recording holds no input. The node has not begun to act, or its"
+                            + " journal is longer than recording.max_size");
+            return CliExit.INCONCLUSIVE.code();
+        }
         if (result.difference() == null) {
             terminal.out().println("identical: " + result.steps() + " inputs, state " + result.state());
             return CliExit.HELD.code();

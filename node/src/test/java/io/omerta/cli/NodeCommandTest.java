@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.node.service.NodeFolder;
+import io.omerta.node.store.FileJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +69,8 @@ class NodeCommandTest {
     @Test
     void aNodeIsMadeStartedAskedStoppedAndReplayed() throws Exception {
         Path folder = made("node");
+        // A node that still listens records nothing.
+        Files.writeString(new NodeFolder(folder).config(), CONFIG + "start: {listen: 0}\n");
         List<Integer> exits = new ArrayList<>();
         Thread thread = started(folder, exits);
         assertEquals(0, node("status", folder, "--json"), transcript.err());
@@ -225,5 +228,54 @@ class NodeCommandTest {
     void aDevnetNeedsACabalAndTwoParties() {
         assertEquals(3, run("devnet", "--nodes", "6"));
         assertTrue(transcript.err().startsWith("error: a devnet has 7 to 64 nodes"), transcript.err());
+    }
+
+    @Test
+    void aFounderThatNamesItselfIsToldWhatItHas() {
+        Path folder = temporary.resolve("founder");
+        assertEquals(0, node("identity", folder));
+        String peer = transcript.out().strip().substring("peer: ".length());
+        assertEquals(0, node("init", folder, "--founder", peer + "=5"), transcript.err());
+        assertTrue(transcript.out().contains("money: 5 credits of 5 in"), transcript.out());
+    }
+
+    @Test
+    void nothingIsSealedWithAnEmptyPassphrase() throws IOException {
+        String empty =
+                Files.writeString(temporary.resolve("passphrase"), "\nsecret\n").toString();
+        assertEquals(3, node("init", temporary.resolve("sealed"), "--passphrase-file", empty));
+        assertTrue(transcript.err().contains("its first line is empty"), transcript.err());
+        Path backup = temporary.resolve("backup");
+        assertEquals(3, node("backup", made("node"), backup.toString(), "--seal-file", empty));
+        assertFalse(Files.exists(backup));
+    }
+
+    @Test
+    void aRecordingWithoutInputsIsNotCalledIdentical() throws IOException {
+        Path folder = made("node");
+        FileJournal.open(new NodeFolder(folder).recording()).close();
+        assertEquals(2, node("replay", folder), transcript.out());
+    }
+
+    @Test
+    void theFolderOfImagesMayBeNamedBeforeTheirCommand() throws IOException {
+        Path folder = made("node");
+        String part = Files.writeString(temporary.resolve("part"), "x").toString();
+        assertEquals(0, run("machine", "image", "--data", folder.toString(), "list"), transcript.err());
+        assertEquals(
+                0,
+                run(
+                        "machine",
+                        "image",
+                        "--data",
+                        folder.toString(),
+                        "add",
+                        "own",
+                        "--kernel",
+                        part,
+                        "--initramfs",
+                        part),
+                transcript.err());
+        assertTrue(Files.exists(folder.resolve("images/own.json")));
     }
 }
