@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * write it. Nodes count from 0 in the order of the file, whatever their ids.
  */
 final class Gml {
-    private static final Pattern TOKEN = Pattern.compile("\"[^\"]*\"|[\\[\\]]|[^\\s\\[\\]\"]+");
+    /** A comment, a text, which may span lines, a bracket or a word. */
+    private static final Pattern TOKEN = Pattern.compile("#.*|\"[^\"]*\"|[\\[\\]]|[^\\s\\[\\]\"]+");
 
     private Gml() {}
 
@@ -26,39 +27,40 @@ final class Gml {
         Deque<String> open = new ArrayDeque<>();
         Map<String, String> attributes = new LinkedHashMap<>();
         String key = "";
-        long number = 0;
-        for (String line : (Iterable<String>) text.lines()::iterator) {
-            number++;
-            if (line.startsWith("#")) {
+        long number = 1;
+        int counted = 0;
+        Matcher tokens = TOKEN.matcher(text);
+        while (tokens.find()) {
+            for (; counted < tokens.start(); counted++) {
+                number += text.charAt(counted) == '\n' ? 1 : 0;
+            }
+            String token = tokens.group();
+            if (token.startsWith("#")) {
                 continue;
             }
-            Matcher tokens = TOKEN.matcher(line);
-            while (tokens.find()) {
-                String token = tokens.group();
-                if (token.equals("[")) {
-                    open.push(key);
-                    if (open.size() == 2) {
-                        attributes.clear();
-                    }
-                    key = "";
-                } else if (token.equals("]")) {
-                    String ended = open.isEmpty() ? "" : open.pop();
-                    if (open.size() == 1 && ended.equals("node")) {
-                        places.put(attributes.getOrDefault("id", ""), places.size());
-                    } else if (open.size() == 1 && ended.equals("edge")) {
-                        edges.add(new Table.Row(
-                                number,
-                                List.of(attributes.getOrDefault("source", ""), attributes.getOrDefault("target", ""))));
-                    }
-                    key = "";
-                } else if (key.isEmpty()) {
-                    key = token;
-                } else {
-                    if (open.size() == 2) {
-                        attributes.put(key, token);
-                    }
-                    key = "";
+            if (token.equals("[")) {
+                open.push(key);
+                if (open.size() == 2) {
+                    attributes.clear();
                 }
+                key = "";
+            } else if (token.equals("]")) {
+                String ended = open.isEmpty() ? "" : open.pop();
+                if (open.size() == 1 && ended.equals("node")) {
+                    places.put(attributes.getOrDefault("id", ""), places.size());
+                } else if (open.size() == 1 && ended.equals("edge")) {
+                    edges.add(new Table.Row(
+                            number,
+                            List.of(attributes.getOrDefault("source", ""), attributes.getOrDefault("target", ""))));
+                }
+                key = "";
+            } else if (key.isEmpty()) {
+                key = token;
+            } else {
+                if (open.size() == 2) {
+                    attributes.put(key, token);
+                }
+                key = "";
             }
         }
         // Edges may stand before the nodes that they join.
