@@ -16,22 +16,27 @@ final class Repetition {
     private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(4);
     private static final long LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    /** What travels. */
-    record Copy(long number, Parcel payload) {}
-
-    private static final class Sent {
+    /** What travels, in every copy. */
+    static final class Sent {
+        private final long number;
         private final int from;
         private final int to;
         private final Parcel payload;
         private final long begunNanos;
         private int tries;
         private long timer;
+        private boolean hasArrived;
 
-        private Sent(int from, int to, Parcel payload, long begunNanos) {
+        private Sent(long number, int from, int to, Parcel payload, long begunNanos) {
+            this.number = number;
             this.from = from;
             this.to = to;
             this.payload = payload;
             this.begunNanos = begunNanos;
+        }
+
+        Parcel payload() {
+            return payload;
         }
 
         private long path() {
@@ -49,7 +54,7 @@ final class Repetition {
 
     /** Sends a message over the network. */
     interface Transmission {
-        void transmit(int from, int to, Parcel payload, Copy body);
+        void transmit(int from, int to, Parcel payload, Sent body);
     }
 
     private final Network network;
@@ -66,35 +71,35 @@ final class Repetition {
     }
 
     void send(int from, int to, Parcel payload) {
-        long number = numbers++;
-        Sent message = new Sent(from, to, payload, network.kernel().now());
-        underWay.put(number, message);
-        transmit(number, message);
+        Sent message = new Sent(numbers++, from, to, payload, network.kernel().now());
+        underWay.put(message.number, message);
+        transmit(message);
     }
 
-    private void transmit(long number, Sent message) {
-        transmission.transmit(message.from, message.to, message.payload, new Copy(number, message.payload));
+    private void transmit(Sent message) {
+        transmission.transmit(message.from, message.to, message.payload, message);
         RoundTrip known = roundTrips.get(message.path());
         long patience = known == null ? FIRST_NANOS : known.smoothedNanos() + 4 * known.variationNanos();
         long wait = Math.min(LONGEST_NANOS, patience << Math.min(message.tries++, Byte.SIZE));
-        message.timer = network.startTimer(message.from, timerKind, wait, number);
+        message.timer = network.startTimer(message.from, timerKind, wait, message.number);
     }
 
     private void repeat(long number) {
         Sent message = underWay.get(number);
         if (message != null && network.kernel().now() - message.begunNanos < LIFETIME_NANOS) {
-            transmit(number, message);
+            transmit(message);
         } else {
             underWay.remove(number);
         }
     }
 
-    /** Whether a copy brings a message that has not arrived before. */
-    boolean isNew(Copy copy) {
-        Sent message = underWay.remove(copy.number());
-        if (message == null) {
+    /** Whether a copy brings a message that has not arrived before, even if its sender has given up meanwhile. */
+    boolean isNew(Sent message) {
+        if (message.hasArrived) {
             return false;
         }
+        message.hasArrived = true;
+        underWay.remove(message.number);
         network.cancelTimer(message.timer);
         if (message.tries == 1) {
             // The receipt takes as long; of a repeated message nobody knows which copy has arrived.

@@ -164,7 +164,7 @@ public final class SimHost {
         public void onMessage(int to, int from, long hash, int sizeBytes, @Nullable Object body) {
             if (body instanceof Parcel payload) {
                 at(to).give(from, payload);
-            } else if (body instanceof Repetition.Copy copy && repetition != null && repetition.isNew(copy)) {
+            } else if (body instanceof Repetition.Sent copy && repetition != null && repetition.isNew(copy)) {
                 at(to).give(from, copy.payload());
             }
         }

@@ -117,6 +117,13 @@ final class RepetitionTest {
     }
 
     @Test
+    void aCopyThatArrivesAfterItsSenderHasGivenUpIsGivenOnce() {
+        network.faults(new Fault.Slow(0, Fault.FOREVER, nodes(0), 2 * MINUTE));
+        sendAt(true, 0);
+        assertEquals(List.of(2 * MINUTE + NEAR_NANOS), given);
+    }
+
+    @Test
     void aNodeThatHasCrashedRepeatsNothing() {
         network.faults(lost(0, 100 * MILLIS), new Fault.Crash(50 * MILLIS, MILLIS, nodes(0), false, InFlight.DELIVER));
         sendAt(true, MILLIS);
