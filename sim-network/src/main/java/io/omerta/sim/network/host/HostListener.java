@@ -1,5 +1,6 @@
 package io.omerta.sim.network.host;
 
+import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Rejection;
 
 /** Told what machines report; never changes anything. */
@@ -17,4 +18,7 @@ public interface HostListener {
 
     /** The host refused something that a machine, or the owner of its node, asked for. */
     default void onRejected(long timeNanos, int node, Rejection rejection) {}
+
+    /** A command will not be taken: its node was down, or went down while it waited. */
+    default void onCommandLost(long timeNanos, int node, Input.Command command) {}
 }

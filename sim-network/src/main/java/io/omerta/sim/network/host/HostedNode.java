@@ -73,6 +73,7 @@ final class HostedNode implements Effects {
             host.cancelTimer(timers.handle(place));
         }
         timers.clear();
+        commands.values().forEach(command -> host.lose(self, command));
         commands.clear();
     }
 

@@ -150,9 +150,13 @@ public final class SimHost {
     }
 
     private void commandReaches(int node, @Nullable Object body) {
+        if (!(body instanceof Input.Command command)) {
+            return;
+        }
         if (at(node).machine() == null) {
             reject(node, Rejection.NOT_RUNNING);
-        } else if (body instanceof Input.Command command) {
+            lose(node, command);
+        } else {
             // As a timer, because those wait while the node is paused and are gone when it crashes.
             network.startTimer(node, commandKind, 0, at(node).queueCommand(command));
         }
@@ -224,6 +228,10 @@ public final class SimHost {
     void reject(int node, Rejection rejection) {
         rejections[rejection.ordinal()]++;
         listener.onRejected(kernel.now(), node, rejection);
+    }
+
+    void lose(int node, Input.Command command) {
+        listener.onCommandLost(kernel.now(), node, command);
     }
 
     void emit(int node, String event, byte[] detail) {

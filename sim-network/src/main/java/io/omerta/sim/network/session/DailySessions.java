@@ -7,6 +7,7 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStream;
+import io.omerta.sim.study.Undone;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ final class DailySessions {
     private final Map<Pair, Checkpoint> noted = new LinkedHashMap<>();
     private final int midnight;
     private final int session;
+    private int daysDrawn;
 
     /** @param consumers that begin sessions by themselves */
     DailySessions(
@@ -75,8 +77,17 @@ final class DailySessions {
         }
     }
 
+    /** The days whose sessions were not drawn. */
+    String undone() {
+        return spec.daily().perConsumer() > 0
+                ? Undone.of(daysDrawn, spec.daily().days(), "days")
+                : "";
+    }
+
     private void draw(int day) {
-        long lengthNanos = VirtualTime.DAY - FIRST_NANOS - LAST_NANOS - spec.sessionNanos();
+        daysDrawn++;
+        // Sessions that do not fit into a day begin as early as they can.
+        long lengthNanos = Math.max(0, VirtualTime.DAY - FIRST_NANOS - LAST_NANOS - spec.sessionNanos());
         double perDay = spec.daily().perConsumer();
         for (int consumer : consumers) {
             List<Integer> providers = known.computeIfAbsent(consumer, population::providersOf);

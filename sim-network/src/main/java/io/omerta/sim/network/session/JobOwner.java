@@ -16,6 +16,7 @@ import io.omerta.sim.network.workload.SessionsSpec.Job;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ArrivalPanel;
 import io.omerta.sim.study.Panel;
+import io.omerta.sim.study.Undone;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -130,6 +131,11 @@ final class JobOwner implements NodeOwner {
         return doneAt.size() == job.tasks() && rentals.isEmpty();
     }
 
+    /** In version 1 it is not for lack of time that no task is done. */
+    String undone() {
+        return spec.isMetered() ? Undone.of(doneAt.size(), job.tasks(), "tasks") : "";
+    }
+
     private void look() {
         rent();
         if (doneAt.size() < job.tasks()) {
@@ -143,6 +149,8 @@ final class JobOwner implements NodeOwner {
                 rentals.values().stream().filter(rental -> rental.task == null).count();
         long amountMicros = spec.arrivals().amountMicros();
         if (isLocking
+                || !network.isUp(node)
+                || kernel.now() < spec.metered().fromNanos()
                 || rentals.size() >= job.machines()
                 || idle >= waiting.size()
                 || !owners.canAfford(node, amountMicros)) {
@@ -205,6 +213,13 @@ final class JobOwner implements NodeOwner {
                 }
             }
             default -> {}
+        }
+    }
+
+    /** Its node has not taken the command for a lock; it tries again when it next looks. */
+    void neverLocks(Hash session) {
+        if (rentals.remove(session) != null) {
+            isLocking = false;
         }
     }
 

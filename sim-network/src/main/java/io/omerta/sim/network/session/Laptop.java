@@ -21,7 +21,7 @@ final class Laptop implements Machine {
     private final long awakeNanos;
     private final Consumer<Boolean> lid;
 
-    /** From the beginning of the run until the lid is next opened, or closed. */
+    /** From its start until the lid is next opened, or closed. */
     private final long firstNanos;
 
     private final boolean beginsAwake;
@@ -30,13 +30,14 @@ final class Laptop implements Machine {
 
     /**
      * @param stream draws the hour at which its day begins
+     * @param startNanos virtual time at which it starts, or starts again
      * @param lid is told whether it is open, whenever that changes
      */
-    Laptop(Machine peer, int awakeHours, RandomStream stream, Consumer<Boolean> lid) {
+    Laptop(Machine peer, int awakeHours, RandomStream stream, long startNanos, Consumer<Boolean> lid) {
         this.lid = lid;
         this.peer = peer;
         this.awakeNanos = TimeUnit.HOURS.toNanos(awakeHours);
-        long intoTheDay = (long) (stream.nextDouble() * DAY_NANOS);
+        long intoTheDay = ((long) (stream.nextDouble() * DAY_NANOS) + startNanos) % DAY_NANOS;
         this.beginsAwake = intoTheDay < awakeNanos;
         this.firstNanos = (beginsAwake ? awakeNanos : DAY_NANOS) - intoTheDay;
         this.isAwake = true;

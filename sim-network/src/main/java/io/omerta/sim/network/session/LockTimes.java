@@ -57,7 +57,7 @@ final class LockTimes implements StepWatcher {
                         "locks.made",
                         "share of the locks that honest consumers asked for which were made",
                         "",
-                        asked == 0 ? 0 : (double) delays.count() / asked),
+                        asked == 0 ? Double.NaN : (double) delays.count() / asked),
                 seconds("locks.median", "time until an honest consumer's lock is made, median", 0.5),
                 seconds("locks.p99", "time until an honest consumer's lock is made, 99th percentile", 0.99));
     }

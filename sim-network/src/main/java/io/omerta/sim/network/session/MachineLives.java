@@ -101,8 +101,9 @@ final class MachineLives implements SessionListener, NodeLifecycle {
         }
         life.isUp = true;
         life.told.up();
-        if (law.lifeNanos() > 0) {
-            kernel.schedule(kernel.now() + (long) (lives * law.lifeNanos()), 0, broken, life.provider, 0, 0, 0, life);
+        long lifeNanos = (long) (lives * law.lifeNanos());
+        if (law.lifeNanos() > 0 && lifeNanos <= EventKernel.MAX_TIME_NANOS - kernel.now()) {
+            kernel.schedule(kernel.now() + lifeNanos, 0, broken, life.provider, 0, 0, 0, life);
         }
     }
 

@@ -62,7 +62,9 @@ final class MeteringMarks implements SessionListener {
     private final IntPredicate honest;
     private final IntPredicate serves;
     private final Map<Hash, Metered> sessions = new TreeMap<>();
-    private final DelayHistogram firstSeconds = new DelayHistogram(TimeUnit.HOURS.toNanos(1));
+
+    /** A provider may wait for hours until it can rely on a lock, which lasts a day at most. */
+    private final DelayHistogram firstSeconds = new DelayHistogram(TimeUnit.DAYS.toNanos(2));
 
     /**
      * @param honest whether a node keeps to the protocol
@@ -154,19 +156,20 @@ final class MeteringMarks implements SessionListener {
         long ended = 0;
         for (Metered session : sessions.values()) {
             pausesWhileThere += session.honestProvider && session.honestConsumer ? session.pausesWhileThere : 0;
-            if (!session.ended || session.rateMicros == 0) {
+            pauses += session.honestProvider && session.honestConsumer ? session.pauses : 0;
+            if (session.rateMicros == 0) {
                 continue;
             }
-            ended++;
+            ended += session.began && session.ended ? 1 : 0;
             double toSeconds = 3600.0 / session.rateMicros;
             if (session.honestProvider) {
                 unpaid = Math.max(unpaid, (session.servedMicros - session.receivedMicros) * toSeconds);
             }
-            if (session.honestConsumer) {
+            // What is paid ahead in a session that goes on may still be served.
+            if (session.honestConsumer && session.ended) {
                 ahead = Math.max(ahead, (session.signedMicros - session.servedMicros) * toSeconds);
                 taken += session.honestProvider ? 0 : Math.max(0, session.signedMicros - session.servedMicros);
             }
-            pauses += session.honestProvider && session.honestConsumer ? session.pauses : 0;
         }
         List<Observation> seen = new ArrayList<>();
         seen.add(new Observation(

@@ -106,6 +106,13 @@ final class PaidInBooks implements SessionCheck {
     }
 
     @Override
+    public String measured() {
+        return compared > 0
+                ? findings.toString()
+                : findings + "; no payment was judged, which takes 95 min after its session and a peer that was awake";
+    }
+
+    @Override
     public void stepped(SessionStep step) {
         if (step.isOf("01@2") && step.key().role().equals("Provider")) {
             MachineView machine = step.machine();

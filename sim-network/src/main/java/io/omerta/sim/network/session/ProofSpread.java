@@ -72,8 +72,11 @@ final class ProofSpread implements StepWatcher {
         learntNanos.computeIfAbsent(culprit, peer -> new LinkedHashMap<>()).putIfAbsent(node, timeNanos);
     }
 
-    /** @param honestPeers how many there are */
-    List<Observation> observations(int honestPeers) {
+    /**
+     * @param honestPeers how many there are
+     * @param seesLocks whether there are locks of version 1, of which alone it is known what is served under them
+     */
+    List<Observation> observations(int honestPeers, boolean seesLocks) {
         Tally informed = new Tally();
         Tally detection = new Tally();
         Tally spread = new Tally();
@@ -109,7 +112,7 @@ final class ProofSpread implements StepWatcher {
                         "proofs.missing",
                         "honest peers who hold no proof in the end against one who was served for more than he had",
                         "",
-                        missing),
+                        seesLocks ? missing : Double.NaN),
                 new Observation(
                         "proofs.detection",
                         "time from the second lock that is served to the first proof",

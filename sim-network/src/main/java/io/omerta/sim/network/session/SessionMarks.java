@@ -57,7 +57,11 @@ final class SessionMarks implements StepWatcher {
         }
         if (step.isOf("00@2")) {
             locked += step.enters("Consumer", "LOCKED") ? 1 : 0;
-            failed += step.enters("Consumer", "FAILED") || step.enters("Consumer", "ABANDONED") ? 1 : 0;
+            failed += step.enters("Consumer", "FAILED")
+                            || step.enters("Consumer", "ABANDONED")
+                            || step.enters("Consumer", "UNWANTED")
+                    ? 1
+                    : 0;
         } else if (step.isOf("01@2")) {
             if (step.enters("Provider", "RUNNING") || step.enters("Provider", "RUNNING_OUT")) {
                 served.add(step.key().session());

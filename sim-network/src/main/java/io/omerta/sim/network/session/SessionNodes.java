@@ -98,6 +98,7 @@ final class SessionNodes implements MachineFactory {
         Peer peer = whole.peer(
                 Self.of(self, population), UnaryOperator.identity(), watch.of(self), watch::accused, statement -> {});
         whole.runs(self, peer);
+        chains.runs(Self.of(self, population), peer.sessions());
         return whole.connected(self, new HonestNode(self, peer, peer.sessions(), watch));
     }
 
@@ -108,9 +109,12 @@ final class SessionNodes implements MachineFactory {
 
     private Machine machine(
             Self self, UnaryOperator<NativeLibrary> senses, SessionObserver observer, Consumer<Struct> heard) {
-        return whole == null
-                ? host(self, senses, observer)
-                : whole.peer(self, senses, observer, (by, culprit) -> {}, heard);
+        if (whole == null) {
+            return host(self, senses, observer);
+        }
+        Peer peer = whole.peer(self, senses, observer, (by, culprit) -> {}, heard);
+        chains.runs(self, peer.sessions());
+        return peer;
     }
 
     private Programs programs(SessionProtocol protocol) {

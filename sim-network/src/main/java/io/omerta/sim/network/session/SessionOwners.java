@@ -284,10 +284,19 @@ final class SessionOwners {
         command(node, new SessionCommand.Trigger(key, trigger, List.of(arguments)), delayNanos);
     }
 
+    /** Whether a command asks for a lock. */
+    static boolean locks(SessionCommand.Trigger command) {
+        return List.of(LOCK, MONEY_LOCK, "pay").contains(command.trigger());
+    }
+
+    /** A consumer's node has not taken the command for a lock. */
+    void neverLocks(int consumer, Hash session) {
+        free(consumer, session, 0);
+    }
+
     /** Gives a node a command; what a lock asks for is bound from now on. */
     void command(int node, SessionCommand.Trigger command, long delayNanos) {
-        boolean locks = List.of(LOCK, MONEY_LOCK, "pay").contains(command.trigger());
-        if (locks && command.arguments().get(LOCK_AMOUNT) instanceof Value.Int amount) {
+        if (locks(command) && command.arguments().get(LOCK_AMOUNT) instanceof Value.Int amount) {
             boundMicros.merge(node, amount.value(), Long::sum);
             wanted.put(command.session().session(), amount.value());
             marks.begun();

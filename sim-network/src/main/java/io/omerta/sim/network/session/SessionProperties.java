@@ -148,12 +148,12 @@ final class SessionProperties {
     }
 
     List<Check> verdicts() {
-        return checks.stream()
-                .map(check -> new Check(
-                        check.id(),
-                        check.statement(),
-                        check.findings().violations() == 0,
-                        check.findings().toString()))
-                .toList();
+        return checks.stream().map(SessionProperties::verdict).toList();
+    }
+
+    private static Check verdict(SessionCheck check) {
+        Check verdict =
+                new Check(check.id(), check.statement(), check.findings().violations() == 0, check.measured());
+        return check.idle().isEmpty() ? verdict : verdict.idle(check.idle());
     }
 }

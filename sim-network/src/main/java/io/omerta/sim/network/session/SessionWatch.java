@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -251,7 +252,7 @@ final class SessionWatch implements NodeLifecycle {
             long now = nowNanos.getAsLong();
             role.counter.count(step.effects());
             if (!honest[node] && population.conduct(node) != null) {
-                faulty.count(step.outcome());
+                faulty.count(node, key.session(), step.outcome());
             } else if (entry.file(now, step, honest[node] ? role.audience : role.uncheckedAudience)) {
                 marks.took(step.input());
             }
@@ -321,8 +322,14 @@ final class SessionWatch implements NodeLifecycle {
      * The run is over: what remains to be said of it.
      *
      * @param horizonNanos until when it is known that nothing else happens
+     * @param isPaused whether a node is, so that its machines could not end
      */
-    void end(long horizonNanos) {
+    void end(long horizonNanos, IntPredicate isPaused) {
+        for (int node = 0; node < honest.length; node++) {
+            if (isPaused.test(node)) {
+                book.wentDown(node, 0);
+            }
+        }
         book.endAt(horizonNanos);
         for (SessionCheck check : checks) {
             check.ended(book);

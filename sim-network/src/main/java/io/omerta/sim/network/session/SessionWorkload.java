@@ -3,6 +3,7 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.account.SettledTrust;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.MachineFactory;
+import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.PeerId;
@@ -35,6 +36,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +51,7 @@ public final class SessionWorkload implements Workload {
     private static final int HEADER_BYTES = 60;
 
     private final SessionsSpec spec;
+    private final Network network;
     private final EventKernel kernel;
     private final NodePopulation nodes;
     private final SessionPopulation population;
@@ -88,6 +92,7 @@ public final class SessionWorkload implements Workload {
             OwnerChoice choice,
             boolean nodesMayRestart) {
         this.spec = spec;
+        this.network = network;
         this.kernel = network.kernel();
         this.nodes = network.population();
         SessionsSpec.Machines law = spec.metered().machines();
@@ -162,7 +167,7 @@ public final class SessionWorkload implements Workload {
                         nodesMayRestart,
                         spec.delivery() == SessionsSpec.Delivery.REPEATED,
                         spec.trace() == SessionsSpec.Traced.BYTES),
-                HostListener.NONE,
+                new LostCommands(),
                 spec.wire().isNone() ? Eavesdropper.NOBODY : attacker);
         int[] consumers =
                 Arrays.stream(population.consumers()).filter(owners::own).toArray();
@@ -185,11 +190,25 @@ public final class SessionWorkload implements Workload {
                 kernel,
                 population,
                 consumers,
-                chains,
+                // Nothing that version 2 decides depends on how far a chain is.
+                spec.isMetered() ? new CurrentKnowledge(population) : chains,
                 economy,
                 streams.stream("sessions.daily"),
                 commands,
                 starts::begin);
+    }
+
+    /** Owners do not wait for what they have asked of a node that was down. */
+    private final class LostCommands implements HostListener {
+        @Override
+        public void onCommandLost(long timeNanos, int node, Input.Command command) {
+            if (SessionCommand.of(command) instanceof SessionCommand.Trigger trigger && SessionOwners.locks(trigger)) {
+                owners.neverLocks(node, trigger.session().session());
+                if (job != null) {
+                    job.neverLocks(trigger.session().session());
+                }
+            }
+        }
     }
 
     private JobOwner job(SessionsSpec.Job task, MachineLives machines, Network network) {
@@ -212,6 +231,7 @@ public final class SessionWorkload implements Workload {
                         peers.create(node),
                         metered.awakeHours(),
                         streams.stream("sessions.lids", node),
+                        kernel.now(),
                         isOpen -> whole.lid(node, isOpen))
                 : peers.create(node);
     }
@@ -313,7 +333,9 @@ public final class SessionWorkload implements Workload {
 
     @Override
     public String undone() {
-        return starts.undone();
+        return Stream.of(starts.undone(), daily.undone(), job == null ? "" : job.undone())
+                .filter(undone -> !undone.isEmpty())
+                .collect(Collectors.joining(" and "));
     }
 
     @Override
@@ -343,7 +365,7 @@ public final class SessionWorkload implements Workload {
             observations.addAll(watch.faulty().observations());
         }
         if (spec.isOfWholePeers()) {
-            observations.addAll(proofs.observations(watch.honestNodes()));
+            observations.addAll(proofs.observations(watch.honestNodes(), spec.runsVersion(1)));
             observations.add(new Neighbourhoods(overlay, watch::isHonest).eclipsed());
         }
         observations.addAll(properties.observations());
@@ -354,7 +376,9 @@ public final class SessionWorkload implements Workload {
         if (!ended) {
             ended = true;
             // Where nothing is left to happen, what has not ended never will.
-            watch.end(kernel.pending() == 0 ? EventKernel.MAX_TIME_NANOS : kernel.now());
+            watch.end(
+                    kernel.pending() == 0 ? EventKernel.MAX_TIME_NANOS : kernel.now(),
+                    node -> network.isUp(node) && !network.isAwake(node));
         }
     }
 

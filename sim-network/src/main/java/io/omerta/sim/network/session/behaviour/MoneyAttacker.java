@@ -4,7 +4,9 @@ import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.peer.MoneyFrames;
+import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.session.NativeLibrary;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -16,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.ToIntFunction;
 
 /**
  * A peer that takes part in sessions like everybody, and tells its neighbours statements of money besides that no honest one
@@ -48,12 +51,18 @@ final class MoneyAttacker implements Machine {
     private final Machine peer;
     private final List<Struct> heard;
     private final Plot plot;
+    private final ToIntFunction<PeerId> addresses;
     private final TreeSet<Integer> neighbours = new TreeSet<>();
+
+    /** Whom it tells as long as nobody has greeted it. */
+    private final TreeSet<Integer> joined = new TreeSet<>();
+
     private final Map<Long, Telling> planned = new LinkedHashMap<>();
     private int seen;
     private long plans;
 
-    private MoneyAttacker(Machine peer, List<Struct> heard, Plot plot) {
+    private MoneyAttacker(Machine peer, List<Struct> heard, Plot plot, ToIntFunction<PeerId> addresses) {
+        this.addresses = addresses;
         this.peer = peer;
         this.heard = heard;
         this.plot = plot;
@@ -67,7 +76,8 @@ final class MoneyAttacker implements Machine {
                 : new MoneyAttacker(
                         parts.observed(MoneyAttacker::withoutWitnesses),
                         heard,
-                        plot.apply(new WrittenStatements(parts)));
+                        plot.apply(new WrittenStatements(parts)),
+                        parts::address);
     }
 
     private static NativeLibrary withoutWitnesses(NativeLibrary honest) {
@@ -102,6 +112,9 @@ final class MoneyAttacker implements Machine {
         } else {
             if (input instanceof Input.MessageReceived message && MoneyFrames.isMoney(message.parcel())) {
                 neighbours.add(message.from());
+            } else if (input instanceof Input.Command command
+                    && PeerCommand.of(command) instanceof PeerCommand.NeighbourJoined neighbour) {
+                joined.add(addresses.applyAsInt(neighbour.peer()));
             }
             peer.on(nowNanos, input, ofPeer);
         }
@@ -128,8 +141,9 @@ final class MoneyAttacker implements Machine {
 
     private void tell(Telling telling, long nowNanos, Effects effects) {
         byte[] message = MoneyFrames.telling(TimeUnit.NANOSECONDS.toMillis(nowNanos), telling.statements());
-        neighbours.stream()
-                .filter(neighbour -> telling.neighbours().test(neighbour))
-                .forEach(neighbour -> effects.send(neighbour, message));
+        (neighbours.isEmpty() ? joined : neighbours)
+                .stream()
+                        .filter(neighbour -> telling.neighbours().test(neighbour))
+                        .forEach(neighbour -> effects.send(neighbour, message));
     }
 }

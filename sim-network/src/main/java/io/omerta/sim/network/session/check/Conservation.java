@@ -55,8 +55,8 @@ public final class Conservation implements SessionCheck {
         switch (block.block().type()) {
             case "BALANCE_LOCK" -> move(block, session, block.number("amount"));
             case "BALANCE_TOPUP" -> move(block, session, block.number("topup_amount"));
-            case "BALANCE_RELEASE" -> move(block, session, -block.number("amount"));
-            case "ESCROW_EXPIRED" -> move(block, session, -escrows.getOrDefault(session, 0L));
+            case "BALANCE_RELEASE" -> takeBack(block, session, block.number("amount"));
+            case "ESCROW_EXPIRED" -> takeBack(block, session, escrows.getOrDefault(session, 0L));
             case "BALANCE_UNLOCK" -> divide(block, session);
             case "PAYMENT_RECEIVED" -> {
                 SignedBlock.Settled settled = block.settlement();
@@ -67,6 +67,15 @@ public final class Conservation implements SessionCheck {
                 }
             }
             default -> {}
+        }
+    }
+
+    /** An escrow returns to its consumer, who has paid nothing then. */
+    private void takeBack(SignedBlock block, Hash session, long micros) {
+        move(block, session, -micros);
+        paid.putIfAbsent(session, 0L);
+        if (received.containsKey(session)) {
+            compare(block, session);
         }
     }
 

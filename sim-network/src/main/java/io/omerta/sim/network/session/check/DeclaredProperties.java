@@ -86,6 +86,11 @@ public final class DeclaredProperties implements SessionCheck {
     }
 
     @Override
+    public String idle() {
+        return oneIn > 1 && findings.checked() == 0 ? "no session was among those that are looked at" : "";
+    }
+
+    @Override
     public Interest interest(String transaction, ActorModel actor) {
         Role role = role(transaction, actor.name());
         return role == null ? Interest.NONE : role.sight.interest();

@@ -9,6 +9,7 @@ import io.omerta.protocol.wire.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Whatever the other side does, an honest provider never serves more than a minute unpaid, and an honest consumer never signs for
@@ -52,39 +53,71 @@ public final class FairPay implements SessionCheck {
 
     @Override
     public void stepped(SessionStep step) {
-        if (!step.isOf("01@2") || !(Variables.of(step.machine(), "lock") instanceof Struct lock)) {
+        if (!step.isOf("01@2")) {
             return;
         }
-        long total = number(step.machine(), "total");
+        MachineView machine = step.machine();
         if (step.enters("Provider", "ENDED")) {
-            long unpaid = number(step.machine(), "owed") - total;
-            findings.expect(
-                    unpaid <= price(lock, UNPAID_SECONDS),
-                    step.timeNanos(),
-                    () -> step + " was not paid " + unpaid + " micro-credits");
+            judgeProvider(machine, number(machine, "owed"), step.timeNanos(), step::toString);
         } else if (step.enters("Consumer", "METERED")) {
             toldNanos.putIfAbsent(step.key(), step.timeNanos());
         } else if (step.enters("Consumer", "ENDED")) {
-            // What it believes to have seen may rest on its provider's word. No machine has run for more than the
-            // unpaid minute before its consumer was told of it.
-            Long told = toldNanos.remove(step.key());
-            long most = told == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(step.timeNanos() - told);
-            long seen = Math.min(seenSeconds(step), most + UNPAID_SECONDS);
-            findings.expect(
-                    total <= price(lock, seen + seen / FORGIVEN_PART + BEYOND_SECONDS),
-                    step.timeNanos(),
-                    () -> step + " has signed " + total + " micro-credits for " + seen + " s");
+            judgeConsumer(step.key(), machine, step.timeNanos(), step::toString);
         }
     }
 
-    /** How long the consumer, or its meters, have seen the machine run. */
-    private static long seenSeconds(SessionStep step) {
-        return number(step.machine(), "seen") / 1_000;
+    /** Sessions that go on, or whose node is down, are judged by what they have counted so far. */
+    @Override
+    public void ended(SessionBook book) {
+        for (SessionBook.Entry entry : book.open()) {
+            MachineView machine = entry.machine();
+            if (!entry.key().transaction().equals("01@2") || !(Variables.of(machine, "lock") instanceof Struct lock)) {
+                continue;
+            }
+            Supplier<String> who = () -> "node " + entry.node() + ", " + entry.key() + ", in "
+                    + machine.state().name();
+            switch (entry.key().role()) {
+                case "Provider" -> judgeProvider(
+                        machine, price(lock, number(machine, "count") / 1_000), book.nowNanos(), who);
+                case "Consumer" -> judgeConsumer(entry.key(), machine, book.nowNanos(), who);
+                default -> {}
+            }
+        }
+    }
+
+    private void judgeProvider(MachineView machine, long servedMicros, long timeNanos, Supplier<String> who) {
+        if (Variables.of(machine, "lock") instanceof Struct lock) {
+            long unpaid = servedMicros - number(machine, "total");
+            findings.expect(
+                    unpaid <= mostFor(lock, UNPAID_SECONDS),
+                    timeNanos,
+                    () -> who.get() + " was not paid " + unpaid + " micro-credits");
+        }
+    }
+
+    private void judgeConsumer(SessionKey key, MachineView machine, long timeNanos, Supplier<String> who) {
+        if (Variables.of(machine, "lock") instanceof Struct lock) {
+            // What it, or its meters, believe to have seen may rest on its provider's word. No machine has run for
+            // more than the unpaid minute before its consumer was told of it.
+            Long told = toldNanos.remove(key);
+            long most = told == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(timeNanos - told);
+            long seen = Math.min(number(machine, "seen") / 1_000, most + UNPAID_SECONDS);
+            long total = number(machine, "total");
+            findings.expect(
+                    total <= mostFor(lock, seen + seen / FORGIVEN_PART + BEYOND_SECONDS),
+                    timeNanos,
+                    () -> who.get() + " has signed " + total + " micro-credits for " + seen + " s");
+        }
+    }
+
+    /** The price, however it is rounded. */
+    private static long mostFor(Struct lock, long seconds) {
+        return price(lock, seconds) + 1;
     }
 
     private static long price(Struct lock, long seconds) {
         return lock.get("rate") instanceof Value.Int rate && lock.get("amount") instanceof Value.Int amount
-                ? Price.ofSeconds(seconds, rate.value(), amount.value()) + 1
+                ? Price.ofSeconds(seconds, rate.value(), amount.value())
                 : 0;
     }
 

@@ -28,7 +28,14 @@ public final class Progress implements SessionCheck {
 
     /** @param bounds say how long a session may take */
     public Progress(Recovery recovery, Reach reach, SessionBounds bounds) {
-        this(recovery, reach, reach == Reach.SETTLEMENT ? bounds.settledNanos() : bounds.lockedNanos());
+        this(
+                recovery,
+                reach,
+                switch (reach) {
+                    case LOCK -> bounds.lockedNanos();
+                    case ATTESTATION -> bounds.attestedNanos();
+                    case SETTLEMENT -> bounds.settledNanos();
+                });
     }
 
     /** @param boundNanos how long a session may take */
@@ -59,6 +66,16 @@ public final class Progress implements SessionCheck {
     @Override
     public Findings findings() {
         return findings;
+    }
+
+    @Override
+    public String idle() {
+        if (findings.checked() > 0) {
+            return "";
+        }
+        return ends.isEmpty()
+                ? "no session between honest peers began after the last fault"
+                : "the run ended before the sessions after the last fault could";
     }
 
     @Override

@@ -51,6 +51,12 @@ public final class SessionBook {
                     machine = step.before().configuration();
                     instance = null;
                 }
+                // A first step that is undone leaves the machine where it was.
+                long watchers = audience.ofFault(step);
+                if (watchers != 0) {
+                    steps++;
+                    audience.show(watchers, new SessionStep(timeNanos, node, peer, key, step, null, new Group()));
+                }
                 return false;
             }
             steps++;
@@ -234,9 +240,9 @@ public final class SessionBook {
         return down.get(node);
     }
 
-    /** How long a node was down until it last came up, in all; its machines could not go on meanwhile. */
+    /** How long a node was down in all, up to the horizon if it still is; its machines could not go on meanwhile. */
     public long downNanos(int node) {
-        return downNanos[node];
+        return downNanos[node] + (down.get(node) ? Math.max(0, horizonNanos - downSinceNanos[node]) : 0);
     }
 
     /** A node does not count from now on. */
@@ -271,7 +277,7 @@ public final class SessionBook {
     List<Entry> overdue(ToLongFunction<Entry> boundNanos) {
         return open().stream()
                 .filter(entry ->
-                        horizonNanos - entry.begunNanos - downNanos[entry.node] > boundNanos.applyAsLong(entry))
+                        horizonNanos - entry.begunNanos - downNanos(entry.node) > boundNanos.applyAsLong(entry))
                 .toList();
     }
 }

@@ -57,6 +57,11 @@ public final class SessionBounds {
                 + count("00", "RELEASE_ATTEMPTS") * nanos("00", "RELEASE_TIMEOUT");
     }
 
+    /** From the first step for a lock until its consumer has the attestation of its session. */
+    long attestedNanos() {
+        return nanos(new SessionKey("00", ANY, "Consumer")) + nanos(new SessionKey("01", ANY, "Consumer"));
+    }
+
     /** From a witness's promise until it holds nothing and has said so to whoever asked, if no session begins. */
     long heldNanos() {
         return sum(

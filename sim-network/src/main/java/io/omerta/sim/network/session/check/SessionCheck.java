@@ -10,6 +10,16 @@ public interface SessionCheck extends StepWatcher {
 
     Findings findings();
 
+    /** What was found, in words. */
+    default String measured() {
+        return findings().toString();
+    }
+
+    /** Why the run says nothing of the property; empty if it does. */
+    default String idle() {
+        return "";
+    }
+
     default void signed(SignedBlock block) {}
 
     /** A node signed a block at a height at which it had signed another. */

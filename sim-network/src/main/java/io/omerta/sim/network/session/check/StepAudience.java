@@ -50,7 +50,13 @@ public final class StepAudience {
         this.onFirstStep =
                 on(Occasion.FIRST_STEP) | who(interest -> !interest.variables().isEmpty());
         this.onTrigger = on(Occasion.TRIGGER);
-        this.onFault = on(Occasion.FAULT);
+        this.onFault = IntStream.range(0, watchers.size())
+                .filter(watcher -> watchers.get(watcher)
+                        .interest(transaction, role)
+                        .occasions()
+                        .contains(Occasion.FAULT))
+                .mapToLong(watcher -> 1L << watcher)
+                .sum();
         this.onArrival = role.states().stream()
                 .mapToLong(state -> who(interest -> interest.arrival().test(state)))
                 .toArray();
@@ -111,6 +117,17 @@ public final class StepAudience {
             }
         }
         return bits;
+    }
+
+    /** A bit for each watcher that wants to see faults, if a step had one. */
+    long ofFault(Step step) {
+        List<MachineEffect> effects = step.effects();
+        for (int i = 0; i < effects.size(); i++) {
+            if (effects.get(i) instanceof MachineEffect.Faulted) {
+                return onFault;
+            }
+        }
+        return 0;
     }
 
     @SuppressWarnings("ReferenceEquality") // what a step leaves alone stays the same object

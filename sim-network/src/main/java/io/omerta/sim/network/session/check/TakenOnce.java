@@ -1,10 +1,14 @@
 package io.omerta.sim.network.session.check;
 
+import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -14,7 +18,13 @@ import java.util.Set;
 public final class TakenOnce implements SessionCheck {
     private record Taken(int node, SessionKey machine, PeerId sender, Struct body) {}
 
+    private record Sent(PeerId sender, PeerId to, Hash session, Struct body) {}
+
     private final Set<Taken> taken = new LinkedHashSet<>();
+
+    /** How much more often each was sent than taken: a machine that has no answer may say the same again. */
+    private final Map<Sent, Integer> untaken = new LinkedHashMap<>();
+
     private final Findings findings = new Findings();
 
     @Override
@@ -24,7 +34,7 @@ public final class TakenOnce implements SessionCheck {
 
     @Override
     public String statement() {
-        return "no machine takes the same message twice";
+        return "no machine takes the same message twice, unless it was sent twice";
     }
 
     @Override
@@ -34,10 +44,18 @@ public final class TakenOnce implements SessionCheck {
 
     @Override
     public void stepped(SessionStep step) {
+        Hash session = step.key().session();
+        for (MachineEffect effect : step.effects()) {
+            if (effect instanceof MachineEffect.Send send) {
+                untaken.merge(new Sent(step.peer(), send.to(), session, send.body()), 1, Integer::sum);
+            }
+        }
         if (step.input() instanceof MachineInput.Received received) {
             boolean first = taken.add(new Taken(step.node(), step.key(), received.sender(), received.body()));
+            int left =
+                    untaken.merge(new Sent(received.sender(), step.peer(), session, received.body()), -1, Integer::sum);
             findings.expect(
-                    first,
+                    first || left >= 0,
                     step.timeNanos(),
                     () -> step + " took " + received.message().name() + " again");
         }

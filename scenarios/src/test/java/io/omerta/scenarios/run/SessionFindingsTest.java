@@ -1,0 +1,245 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Properties and metrics of sessions say what they promise, also in runs that are cut short or whose nodes are away. */
+class SessionFindingsTest {
+    private static final String LOCK = "workload.locks=[{at: 10 s, consumer: node_0, provider: node_1, amount: 5 cr}]";
+    private static final String JOB = "workload.metered={job: {consumer: node_0, tasks: 2, work: 5 min}}";
+
+    private static RunOutcome run(int version, String... settings) {
+        String text = "schema_version: " + version + "\nreplications: 1\n"
+                + "network: {preset: omerta, nodes: " + (version == 1 ? 14 : 8)
+                + ", loss: off, overlay: {type: complete}}\n"
+                + "workload: {type: sessions}\n";
+        return Runs.run(Runs.scenario(text, settings));
+    }
+
+    private static Verdict verdict(RunOutcome run, String id) {
+        return run.result().verdicts().stream()
+                .filter(verdict -> verdict.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void assertOutcome(Outcome expected, RunOutcome run, String id) {
+        assertEquals(expected, verdict(run, id).outcome(), verdict(run, id)::toString);
+    }
+
+    private static double metric(RunOutcome run, String name) {
+        return Runs.metrics(run).getOrDefault(name, -1.0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fast", "reference"})
+    void aFirstStepThatIsUndoneViolatesStepsHold(String engine) {
+        String rest = " > 0 and IS_TIMELY(message, NOW()) ( intent = message";
+        RunOutcome run = run(
+                1,
+                LOCK,
+                "workload.engine=" + engine,
+                "workload.changes=[{transaction: '00', replace: 'message.amount" + rest
+                        + "', with: 'message.amount * message.amount * message.amount" + rest + "'}]");
+        assertOutcome(Outcome.VIOLATED, run, "steps-hold");
+    }
+
+    @Test
+    void anEscrowThatFallsBackThoughItsProviderWasPaidViolatesConservation() {
+        RunOutcome run =
+                run(1, LOCK, "faults=[{type: partition, at: 1 min, duration: 40 d, groups: [[node_0], others]}]");
+        assertOutcome(Outcome.VIOLATED, run, "conservation");
+    }
+
+    @Test
+    void aProviderThatStillServesUnpaidAtTheEndViolatesFairPay() {
+        RunOutcome run = run(
+                2,
+                LOCK,
+                "duration=10 min",
+                "workload.session_duration=1 h",
+                "faults=[{type: loss, at: 2 min, nodes: [node_0], probability: 1}]",
+                "workload.changes=[{transaction: '01@2', with: 'ELSE START_LATE', replace: 'ELSE MOST_SERVED(total,"
+                        + " lock.rate, lock.amount, ahead) - SERVED(count, looked_at, running, NOW(), left)'}]");
+        assertOutcome(Outcome.VIOLATED, run, "fair-pay");
+        assertTrue(metric(run, "metering.unpaid") > 300);
+    }
+
+    @Test
+    void pausesOfASessionThatGoesOnAreCounted() {
+        RunOutcome run = run(
+                2,
+                LOCK,
+                "duration=10 min",
+                "workload.session_duration=1 h",
+                "faults=[{type: loss, at: 2 min, duration: 3 min, nodes: [node_0], probability: 1}]");
+        assertEquals(1, metric(run, "metering.pauses"));
+        assertOutcome(Outcome.HELD, run, "fair-pay");
+        assertTrue(verdict(run, "bounded-losses").toString().contains("no payment was judged"));
+    }
+
+    @Test
+    void invariantsThatWereCheckedInNoSessionAreInconclusive() {
+        assertOutcome(Outcome.INCONCLUSIVE, run(1, LOCK, "workload.check_one_in=1000000"), "declared-invariants");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"workload.balance=1 cr|duration=3 h", "workload.until=attestation|duration=50 min"})
+    void progressIsInconclusiveIfNoSessionBeganOrCouldEnd(String setting, String duration) {
+        RunOutcome run = run(
+                1,
+                LOCK,
+                setting,
+                duration,
+                "workload.session_duration=1 h",
+                "faults=[{type: loss, at: 0 s, duration: 1 s, nodes: all, probability: 0.1}]",
+                "then={after: 1 min, sessions: 2}");
+        assertOutcome(Outcome.INCONCLUSIVE, run, "progress");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, crash, 100 d", "1, pause, 100 d", "2, pause, 8 h"})
+    void machinesOfANodeThatNeverComesBackAreNotOverdue(int version, String fault, String duration) {
+        RunOutcome run = run(
+                version, LOCK, "duration=" + duration, "faults=[{type: " + fault + ", at: 1 min, nodes: [node_0]}]");
+        assertEquals(Outcome.HELD, run.result().outcome(), run.result().verdicts()::toString);
+    }
+
+    @Test
+    void aMessageThatIsSentAgainMayBeTakenAgain() {
+        RunOutcome run = run(
+                2,
+                "duration=30 min",
+                "workload.sessions=10",
+                "workload.wire={ways: [replay]}",
+                "faults=[{type: loss, at: 0 s, nodes: all, probability: 0.1}]");
+        assertOutcome(Outcome.HELD, run, "taken-once");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{type: crash, at: 0 s, duration: 20 s, nodes: [node_0]}",
+                "{type: pause, at: 0 s, duration: 20 s, nodes: [node_0]}, {type: crash, at: 15 s, duration: 9 s, nodes: [node_0]}"
+            })
+    void locksThatANodeNeverTookBindNoFunds(String faults) {
+        RunOutcome run = run(
+                1,
+                "workload.sessions=10",
+                "workload.arrivals=periodic",
+                "workload.roles={consumers: [node_0]}",
+                "faults=[" + faults + "]",
+                "then={after: 1 min, sessions: 3}");
+        assertEquals(0, metric(run, "sessions.unaffordable"));
+        assertEquals(3, metric(run, "recovery.completed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "faults=[{type: crash, at: 0 s, duration: 30 s, nodes: [node_0]}]",
+                "faults=[{type: pause, at: 1 ms, duration: 2 min, nodes: [node_0]}, {type: crash, at: 90 s, duration: 1 min, nodes: [node_0]}]",
+                "workload.metered.from=5 min"
+            })
+    void aJobIsDoneThoughItCannotBeginAtOnce(String setting) {
+        assertEquals(2, metric(run(2, JOB, "duration=1 h", setting), "job.done"));
+    }
+
+    @Test
+    void tasksAndDaysThatAreLeftAreTold() {
+        List<String> warnings =
+                new ArrayList<>(Warnings.in(run(2, JOB, "duration=2 min").result()));
+        warnings.addAll(
+                Warnings.in(run(1, "workload.per_day=0.3", "duration=36 h").result()));
+        assertTrue(warnings.toString().contains("without 2 of 2 tasks"), warnings::toString);
+        assertTrue(warnings.toString().contains("without 28 of 30 days"), warnings::toString);
+    }
+
+    @Test
+    void dailySessionsMayLastADay() {
+        RunOutcome run = run(1, "workload.per_day=0.3", "workload.days=1", "workload.session_duration=24 h");
+        assertTrue(metric(run, "sessions.locked") > 0);
+    }
+
+    @Test
+    void machinesMayLiveLongerThanVirtualTime() {
+        RunOutcome run = run(
+                2,
+                "duration=5 min",
+                "workload.sessions=10",
+                "workload.metered={machines: {boot_failures: 0, breaks_after: 36500 d}}");
+        assertEquals(10, metric(run, "sessions.served"));
+    }
+
+    @Test
+    void aMachineThatNeverCameUpWasNotMetered() {
+        RunOutcome run = run(2, LOCK, "duration=10 min", "workload.metered={machines: {boot_failures: 1}}");
+        assertEquals(0, metric(run, "metering.ended"));
+    }
+
+    @Test
+    void aWaitOfHoursForTheFirstSecondIsMeasured() {
+        RunOutcome run = run(
+                2,
+                "duration=6 h",
+                "workload.sessions=7",
+                "workload.interval=15 min",
+                "workload.arrivals=periodic",
+                "workload.session_duration=1 h",
+                "workload.roles={providers: [node_0], consumers: [node_1, node_2, node_3]}",
+                "workload.metered={strangers: [node_1, node_2, node_3], lock_duration: 4 h}");
+        assertEquals(3_660, metric(run, "metering.first_second"), 30);
+    }
+
+    @Test
+    void aLockThatIsSignedTooLateHasFailed() {
+        RunOutcome run = run(
+                2,
+                "duration=2 h",
+                LOCK.replace("}]", "}, {at: 21 min, consumer: node_0, provider: node_1, amount: 5 cr}]"),
+                "faults=[{type: partition, at: 20 min, duration: 30 min, groups: [[node_0, node_1], others]}]");
+        assertEquals(1, metric(run, "sessions.locked"));
+        assertEquals(1, metric(run, "sessions.failed"));
+    }
+
+    @Test
+    void aSecondLockInTheFirstSecondsIsShownToAllNeighbours() {
+        RunOutcome run = run(
+                2, LOCK, "duration=5 min", "workload.faulty=[{nodes: [node_0], behaviour: twice-locking-consumer}]");
+        assertEquals(1, metric(run, "proofs.informed"));
+        assertEquals(1, metric(run, "sessions.faulty.locks"));
+        assertEquals(Double.NaN, metric(run, "locks.made"), "no honest consumer has asked");
+        assertEquals(Double.NaN, metric(run, "proofs.missing"), "is of locks of version 1");
+    }
+
+    @Test
+    void aSessionWhoseProviderNeverClosesItIsNotUnderWayForEver() {
+        RunOutcome run = run(2, LOCK, "duration=8 h", "faults=[{type: crash, at: 2 min, nodes: [node_1]}]");
+        double[] underWay = run.result().charts().stream()
+                .filter(chart -> chart.id().equals("sessions-under-way"))
+                .map(chart -> ((Chart.Lines) chart).series().get(0).y())
+                .findFirst()
+                .orElseThrow();
+        assertEquals(0, underWay[underWay.length - 1]);
+    }
+
+    @Test
+    void chainsOfWholePeersAreMeasuredAsTheyAreNow() {
+        String[] current = {LOCK, "workload.knowledge=current", "duration=1 s"};
+        double atFirst = metric(run(2, current), "chains.longest");
+        current[2] = "duration=20 min";
+        assertTrue(metric(run(2, current), "chains.longest") > atFirst);
+    }
+}
