@@ -21,6 +21,7 @@ public final class ChartData {
     /** Of single points no two may fall together. */
     private static final MathContext POINT_DIGITS = new MathContext(12);
 
+    private static final BigDecimal NEARLY_ALL = new BigDecimal("0.9");
     private static final JsonFactory JSON = new JsonFactory();
 
     private final JsonGenerator json;
@@ -60,7 +61,7 @@ public final class ChartData {
     }
 
     private void lines(Chart.Lines chart) throws IOException {
-        Curves curves = Curves.of(chart, context.extent());
+        Curves curves = Curves.exact(chart, context.extent());
         json.writeStringField("kind", "lines");
         json.writeBooleanField("steps", chart.steps());
         json.writeBooleanField("time", VirtualTimes.isOver(chart));
@@ -232,8 +233,17 @@ public final class ChartData {
         } else if (value == Math.rint(value) && Math.abs(value) < 1e15) {
             json.writeNumber((long) value);
         } else {
-            json.writeNumber(
-                    BigDecimal.valueOf(value).round(digits).stripTrailingZeros().toString());
+            json.writeNumber(rounded(BigDecimal.valueOf(value), digits)
+                    .stripTrailingZeros()
+                    .toString());
         }
+    }
+
+    /** Digits before the point are all kept; of a share near 1 those count that say what is missing. */
+    private static BigDecimal rounded(BigDecimal value, MathContext digits) {
+        if (value.compareTo(NEARLY_ALL) > 0 && value.compareTo(BigDecimal.ONE) < 0) {
+            return BigDecimal.ONE.subtract(BigDecimal.ONE.subtract(value).round(digits));
+        }
+        return value.round(new MathContext(Math.max(digits.getPrecision(), value.precision() - value.scale())));
     }
 }

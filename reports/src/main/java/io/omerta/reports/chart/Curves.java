@@ -4,6 +4,7 @@ import io.omerta.reports.text.NumberText;
 import io.omerta.sim.record.Chart;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -20,6 +21,9 @@ import java.util.stream.IntStream;
 record Curves(List<Chart.Series> series, List<String> firsts, double end, boolean logarithmic, List<String> remarks) {
     /** Lines nearer than this part of the height are one line to the eye. */
     private static final double SAME = 1.0 / 400;
+
+    /** Lines nearer than this part of the height differ by errors of rounding. */
+    private static final double EQUAL = 1e-12;
 
     /** A change smaller than this part of the height is none. */
     private static final double STILL = 1.0 / 200;
@@ -39,17 +43,28 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
 
     /** @param extent whose end, if it has one, is that of the axis */
     static Curves of(Chart.Lines chart, Extent extent) {
-        double height = height(chart);
+        return of(chart, extent, SAME);
+    }
+
+    /** For a reader who can ask for values and choose the scale: only lines that are equal are one. */
+    static Curves exact(Chart.Lines chart, Extent extent) {
+        return of(chart, extent, EQUAL);
+    }
+
+    private static Curves of(Chart.Lines chart, Extent extent, double same) {
+        Nearness near = Nearness.of(chart, same);
+        Nearness equal = Nearness.of(chart, EQUAL);
         List<List<Chart.Series>> groups = new ArrayList<>();
         for (Chart.Series series : chart.series()) {
             groups.stream()
-                    .filter(group -> coincide(group.get(0), series, SAME * height))
+                    .filter(group -> coincide(group.get(0), series, near))
                     .findFirst()
                     .ifPresentOrElse(group -> group.add(series), () -> groups.add(new ArrayList<>(List.of(series))));
         }
-        List<Chart.Series> drawn = groups.stream().map(Curves::joined).toList();
+        List<Chart.Series> drawn =
+                groups.stream().map(group -> joined(group, equal)).toList();
         double last = last(chart);
-        double still = Double.isNaN(extent.end()) ? end(drawn, STILL * height) * ROOM : extent.end();
+        double still = Double.isNaN(extent.end()) ? moving(chart) * ROOM : extent.end();
         boolean cut = !chart.x().logarithmic()
                 && still > 0
                 && still < (Double.isNaN(extent.end()) ? WORTH_CUTTING : 1) * last;
@@ -57,9 +72,10 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
                 drawn,
                 groups.stream().map(group -> group.get(0).name()).toList(),
                 cut ? still : Double.NaN,
-                chart.y().logarithmic() || spansDecades(chart),
+                isLogarithmic(chart),
                 cut
-                        ? List.of("Nothing changes after that until "
+                        ? List.of((end(chart.series(), equal) <= still ? "Nothing" : "Little")
+                                + " changes after that until "
                                 + text(last, chart.x().unit()) + ".")
                         : List.of());
     }
@@ -74,7 +90,11 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
 
     /** The last abscissa at which a line still moves. */
     static double moving(Chart.Lines chart) {
-        return end(chart.series(), STILL * height(chart));
+        return end(chart.series(), Nearness.of(chart, STILL));
+    }
+
+    private static boolean isLogarithmic(Chart.Lines chart) {
+        return chart.y().logarithmic() || spansDecades(chart);
     }
 
     private static boolean spansDecades(Chart.Lines chart) {
@@ -90,34 +110,38 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
         return NumberText.significant(value, 3) + (unit.isEmpty() ? "" : " " + unit);
     }
 
-    private static double height(Chart.Lines chart) {
-        double low = Double.POSITIVE_INFINITY;
-        double high = Double.NEGATIVE_INFINITY;
-        for (Chart.Series series : chart.series()) {
-            for (double y : series.y()) {
-                if (Double.isFinite(y)) {
-                    low = Math.min(low, y);
-                    high = Math.max(high, y);
-                }
-            }
+    /** Which values are near each other, measured along the axis on which they are drawn. */
+    private record Nearness(Scale scale, double distanceMax) {
+        /** @param part of the height of all lines */
+        static Nearness of(Chart.Lines chart, double part) {
+            Scale scale = Scale.of(new Chart.Axis("", "", isLogarithmic(chart)));
+            DoubleSummaryStatistics places = chart.series().stream()
+                    .flatMapToDouble(series -> Arrays.stream(series.y()))
+                    .map(scale::along)
+                    .filter(Double::isFinite)
+                    .summaryStatistics();
+            return new Nearness(scale, part * Math.max(0, places.getMax() - places.getMin()));
         }
-        return high > low ? high - low : 0;
+
+        /** A gap is near nothing but a gap. */
+        boolean holds(double one, double other) {
+            return Double.compare(one, other) == 0 || Math.abs(scale.along(one) - scale.along(other)) <= distanceMax;
+        }
+
+        boolean holds(double[] one, double[] other) {
+            return one.length == other.length && IntStream.range(0, one.length).allMatch(i -> holds(one[i], other[i]));
+        }
     }
 
-    private static boolean coincide(Chart.Series one, Chart.Series other, double tolerance) {
-        if (one.dashed() != other.dashed() || !Arrays.equals(one.x(), other.x())) {
-            return false;
-        }
-        for (int i = 0; i < one.y().length; i++) {
-            boolean gap = Double.isNaN(one.y()[i]);
-            if (gap != Double.isNaN(other.y()[i]) || (!gap && Math.abs(one.y()[i] - other.y()[i]) > tolerance)) {
-                return false;
-            }
-        }
-        return true;
+    private static boolean coincide(Chart.Series one, Chart.Series other, Nearness near) {
+        return one.dashed() == other.dashed()
+                && Arrays.equals(one.x(), other.x())
+                && near.holds(one.y(), other.y())
+                && near.holds(one.low(), other.low())
+                && near.holds(one.high(), other.high());
     }
 
-    private static Chart.Series joined(List<Chart.Series> group) {
+    private static Chart.Series joined(List<Chart.Series> group, Nearness equal) {
         Chart.Series first = group.get(0);
         if (group.size() == 1) {
             return first;
@@ -125,12 +149,13 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
         List<String> names =
                 group.stream().map(Chart.Series::name).limit(NAMED_MAX).toList();
         int more = group.size() - names.size();
-        String name = String.join(" = ", names) + (more == 0 ? "" : " = " + more + " more");
+        String sign = group.stream().allMatch(other -> coincide(first, other, equal)) ? " = " : " ≈ ";
+        String name = String.join(sign, names) + (more == 0 ? "" : sign + more + " more");
         return new Chart.Series(name, first.x(), first.y(), first.low(), first.high(), first.dashed());
     }
 
     /** The last abscissa at which a line still moves. */
-    private static double end(List<Chart.Series> series, double tolerance) {
+    private static double end(List<Chart.Series> series, Nearness near) {
         double end = 0;
         for (Chart.Series each : series) {
             int last = each.y().length - 1;
@@ -138,7 +163,7 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
                 last--;
             }
             int moving = last;
-            while (moving > 0 && Math.abs(each.y()[moving - 1] - each.y()[last]) <= tolerance) {
+            while (moving > 0 && near.holds(each.y()[moving - 1], each.y()[last])) {
                 moving--;
             }
             if (last >= 0) {

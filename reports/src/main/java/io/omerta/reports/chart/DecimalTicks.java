@@ -70,9 +70,14 @@ final class DecimalTicks implements TickUnitSource, Serializable {
             return text.append(label(zero ? 0 : value));
         }
 
+        /** Down to that of the step, in which a tick differs from the next. */
+        private int digits(double value) {
+            return Math.max(SCIENTIFIC_DIGITS, (int) Math.floor(StrictMath.log10(Math.abs(value))) - exponent + 1);
+        }
+
         private String label(double value) {
             if (exponent < -PLAIN_DECIMALS_MAX || Math.abs(value) >= PLAIN_MAX) {
-                return value == 0 ? "0" : NumberText.scientific(value, SCIENTIFIC_DIGITS);
+                return value == 0 ? "0" : NumberText.scientific(value, digits(value));
             }
             return NumberText.fixed(value, Math.max(0, -exponent));
         }

@@ -58,7 +58,8 @@ public final class Recording {
     // Messages in the order in which they arrived or were dropped. Times in microseconds, as two halves.
     private final IntColumn sentHigh = new IntColumn();
     private final IntColumn sentLow = new IntColumn();
-    private final IntColumn took = new IntColumn();
+    private final IntColumn tookHigh = new IntColumn();
+    private final IntColumn tookLow = new IntColumn();
     private final IntColumn from = new IntColumn();
     private final IntColumn to = new IntColumn();
     private final IntColumn kind = new IntColumn();
@@ -98,7 +99,7 @@ public final class Recording {
             return;
         }
         time(sentNanos, sentHigh, sentLow);
-        took.add((int) Math.min(Integer.MAX_VALUE, (endNanos - sentNanos) / NANOS_PER_MICRO));
+        time(endNanos - sentNanos, tookHigh, tookLow);
         this.from.add(from);
         this.to.add(to);
         this.kind.add(text(kind));
@@ -186,7 +187,7 @@ public final class Recording {
     }
 
     /** A message as it is kept; kind and reason are numbers of {@link #texts}. */
-    record Message(long sentMicros, int tookMicros, int from, int to, int kind, int size, int dropped) {}
+    record Message(long sentMicros, long tookMicros, int from, int to, int kind, int size, int dropped) {}
 
     int messages() {
         return from.size();
@@ -195,7 +196,7 @@ public final class Recording {
     Message message(int i) {
         return new Message(
                 time(sentHigh, sentLow, i),
-                took.get(i),
+                time(tookHigh, tookLow, i),
                 from.get(i),
                 to.get(i),
                 kind.get(i),
@@ -251,7 +252,8 @@ public final class Recording {
         Map<String, IntColumn> columns = new LinkedHashMap<>();
         columns.put("sentHigh", sentHigh);
         columns.put("sentLow", sentLow);
-        columns.put("took", took);
+        columns.put("tookHigh", tookHigh);
+        columns.put("tookLow", tookLow);
         columns.put("from", from);
         columns.put("to", to);
         columns.put("kind", kind);

@@ -50,6 +50,13 @@ var plots = {
     return { xs, lines };
   },
 
+  /** The places of the values between two gaps, which no line reaches; null if there are none. */
+  alone(ys) {
+    const gap = (i) => ys[i] === null || ys[i] === undefined;
+    const places = ys.map((_, i) => i).filter((i) => !gap(i) && gap(i - 1) && gap(i + 1));
+    return places.length > 0 ? places : null;
+  },
+
   /** From where to where a linear axis goes. */
   range(data, low, high) {
     if (low === null || high === null) return [0, 1];
@@ -77,24 +84,25 @@ var plots = {
     const table = [xs];
     const series = [{}];
     const bands = [];
+    const paths = data.steps ? uPlot.paths.stepped({ align: 1 }) : undefined;
     lines.forEach((line, i) => {
       const own = data.series[i];
       const show = data.kind === "areas" || !look.hidden.has(own.name);
       // Areas are filled down to the one below, the lowest to the axis.
       const fill = data.kind === "areas" && i === 0 ? own.colour + "cc" : undefined;
       table.push(line.y);
-      series.push({ stroke: own.colour, width: data.kind === "areas" ? 0 : 2, dash: own.dashed ? [7, 5] : undefined, fill, show, points: { show: own.points === true, size: 7, fill: own.colour }, spanGaps: false, paths: data.steps ? uPlot.paths.stepped({ align: 1 }) : undefined });
+      series.push({ stroke: own.colour, width: data.kind === "areas" ? 0 : 2, dash: own.dashed ? [7, 5] : undefined, fill, show, points: { show: own.points === true, filter: () => (own.points ? null : plots.alone(line.y)), size: 7, fill: own.colour }, spanGaps: false, paths });
       if (data.kind === "areas" && i > 0) bands.push({ series: [table.length - 1, table.length - 2], fill: own.colour + "cc" });
       if (line.low) {
         table.push(line.high, line.low);
-        const edge = { width: 0, points: { show: false }, show };
+        const edge = { width: 0, points: { show: false }, show, paths };
         series.push(edge, { ...edge });
         bands.push({ series: [table.length - 2, table.length - 1], fill: own.colour + "30" });
       }
     });
     const whole = (values) => values.every((value) => value === null || Number.isInteger(value));
     const axis = { stroke: tools.colour("--soft"), grid: { stroke: tools.colour("--rule"), width: 1 }, ticks: { stroke: tools.colour("--rule") }, font: "13px system-ui", labelFont: "14px system-ui", labelSize: 22 };
-    const tick = (_, at) => at.map((value) => (value === null ? "" : tools.number.format(value)));
+    const tick = (_, at) => at.map((value) => (value === null ? "" : tools.tick.format(value)));
     const steps = (values, log) => (!log && whole(values) ? { incrs: plots.whole } : {});
     // Above the axis there is room for a label of any length.
     live.append(tools.element("p", (look.missing ? "not: " : "") + data.y.label, "axis"));

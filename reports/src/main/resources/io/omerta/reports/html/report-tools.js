@@ -1,6 +1,18 @@
 // What the scripts of a report have in common. All text reaches the page as text.
 var tools = {
-  number: new Intl.NumberFormat("en", { maximumSignificantDigits: 4 }),
+  /** Four digits, but all before the point: zeros in their place would look measured. */
+  number: {
+    few: new Intl.NumberFormat("en", { maximumSignificantDigits: 4 }),
+    whole: new Intl.NumberFormat("en", { maximumFractionDigits: 0 }),
+
+    /** @param {number} value @return {string} */
+    format(value) {
+      return (Math.abs(value) < 1000 ? tools.number.few : tools.number.whole).format(value);
+    },
+  },
+
+  /** Ticks are round numbers, of which neighbours may differ in a late digit. */
+  tick: new Intl.NumberFormat("en", { maximumSignificantDigits: 12 }),
 
   /** @param {string} tag @param {string=} text @param {string=} style @return {!HTMLElement} */
   element(tag, text, style) {

@@ -38,8 +38,9 @@ var recording = {
     const count = sent.length;
     const bySent = recording.order(sent);
     const arrivals = recording.arrivals(data["nodes"].length, c["to"], c["dropped"]);
-    const took = c["took"].slice().sort();
-    const longest = count === 0 ? 0 : took[count - 1];
+    const took = time(c["tookHigh"], c["tookLow"]);
+    const sorted = took.slice().sort();
+    const longest = count === 0 ? 0 : sorted[count - 1];
     return {
       end: Math.max(1, data["end"]),
       leftOut: data["leftOut"],
@@ -51,7 +52,7 @@ var recording = {
       marks: data["marks"].map((mark) => ({ kind: mark["kind"], text: mark["text"], from: mark["from"], until: mark["until"] })),
       texts: data["texts"],
       contents: data["contents"],
-      messages: { count, sent, took: c["took"], from: c["from"], to: c["to"], kind: c["kind"], size: c["size"], dropped: c["dropped"], bySent, arrivals, longest, median: took[count >> 1] || 1, late: took[Math.floor(count * 0.999)] || 0 },
+      messages: { count, sent, took, from: c["from"], to: c["to"], kind: c["kind"], size: c["size"], dropped: c["dropped"], bySent, arrivals, longest, median: sorted[count >> 1] || 1, late: sorted[Math.floor(count * 0.999)] || 0 },
       steps: { count: c["stepNode"].length, at: time(c["stepHigh"], c["stepLow"]), node: c["stepNode"], session: c["session"], machine: c["machine"], cause: c["cause"], sender: c["sender"], received: c["received"], state: c["state"], what: c["what"] },
       sends: { count: c["sendStep"].length, step: c["sendStep"], to: c["sendTo"], name: c["sendName"], content: c["sendContent"] },
     };
@@ -119,7 +120,7 @@ var recording = {
 
   /** A time as people read it. */
   time(micros) {
-    const seconds = micros / 1e6;
+    const seconds = Math.round(micros / 1000) / 1000;
     const pad = (value, digits) => String(value).padStart(digits, "0");
     const days = Math.floor(seconds / 86400);
     return (days > 0 ? days + " d " : "") + pad(Math.floor(seconds / 3600) % 24, 2) + ":" + pad(Math.floor(seconds / 60) % 60, 2) + ":" + (seconds % 60).toFixed(3).padStart(6, "0");
@@ -127,6 +128,7 @@ var recording = {
 
   /** A stretch of time as people read it. */
   span(micros) {
-    return micros < 1000 ? Math.round(micros) + " µs" : micros < 1e6 ? (micros / 1000).toPrecision(3) + " ms" : (micros / 1e6).toPrecision(3) + " s";
+    const digits = (value) => (value < 100 ? value.toPrecision(3) : Math.round(value).toLocaleString("en"));
+    return micros < 1000 ? Math.round(micros) + " µs" : micros < 1e6 ? digits(micros / 1000) + " ms" : digits(micros / 1e6) + " s";
   },
 };

@@ -181,7 +181,7 @@ recording.open().then((data) => {
       if (m.from[m.bySent[k]] === m.to[i] && m.dropped[i] < 0) later.push(m.bySent[k]);
     }
     panel(about(i), [
-      element("p", "sent at " + recording.time(m.sent[i]) + ", " + fate(i) + ", " + m.size[i].toLocaleString("en") + " bytes"),
+      element("p", (m.dropped[i] < 0 ? "sent at " : "at ") + recording.time(m.sent[i]) + ", " + fate(i) + ", " + m.size[i].toLocaleString("en") + " bytes"),
       element("h2", way.length === 1 ? "Its sender began by itself" : "Its way, last hop first: " + way.length + " hops, " + recording.span(whole)),
       listing(way.map((hop) => link(told(hop), () => message(hop), hop === slowest && way.length > 1 ? "slow" : ""))),
       element("h2", later.length === 0 ? "Nothing was sent on its arrival" : "What came of it"),
@@ -226,20 +226,29 @@ recording.open().then((data) => {
   }
   const received = new Map();
   const origin = new Map();
-  // Messages of one name between two nodes of a session arrive in the order in which they were sent, but for those lost.
+  /**
+   * Which of the messages of one name from one node a step read: the first that says the same and was not read before, or else
+   * the last, which came again. A message is read by one machine of a node after the other, at one time.
+   * @param {!Array<number>} sent in order; loses those that cannot be meant any more
+   */
+  function readBy(i, sent) {
+    const open = (send) => !received.has(send) || (s.at[received.get(send)] === s.at[i] && s.machine[received.get(send)] !== s.machine[i]);
+    while (sent.length > 1 && received.has(sent[0]) && s.at[received.get(sent[0])] < s.at[i]) sent.shift();
+    const alike = sent.filter((send) => data.contents[data.sends.content[send]] === data.contents[s.received[i]]);
+    const among = alike.length > 0 ? alike : sent;
+    const first = among.find(open);
+    return first === undefined ? among[among.length - 1] : first;
+  }
+
   sessions.forEach((steps) => {
     const waiting = new Map();
     steps.forEach((i) => {
       const key = (from, to, what) => from + " " + to + " " + what;
-      if (s.sender[i] >= 0) {
-        const from = waiting.get(key(s.sender[i], s.node[i], s.cause[i]));
-        // A message is read by one machine of a node after the other, at one time.
-        const send = from && from[0];
-        if (send !== undefined) {
-          origin.set(i, send);
-          if (!received.has(send)) received.set(send, i);
-          if (from.length > 1) from.shift();
-        }
+      const sent = s.sender[i] >= 0 ? waiting.get(key(s.sender[i], s.node[i], s.cause[i])) : undefined;
+      if (sent) {
+        const send = readBy(i, sent);
+        origin.set(i, send);
+        if (!received.has(send)) received.set(send, i);
       }
       (sends.get(i) || []).forEach((send) => {
         const place = key(s.node[i], data.sends.to[send], data.sends.name[send]);

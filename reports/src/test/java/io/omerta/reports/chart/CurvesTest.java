@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.record.Chart;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -57,5 +58,58 @@ final class CurvesTest {
 
         assertArrayEquals(new int[] {2, 0, 1}, colours.numbers(List.of("x", "a", "b")));
         assertArrayEquals(new int[] {1, 2, 0}, colours.numbers(List.of("b", "y", "a")));
+    }
+
+    private static Chart.Series level(String name, double value) {
+        return Chart.Series.line(name, new double[] {0, 1}, new double[] {value, value});
+    }
+
+    private static List<String> names(Curves curves) {
+        return curves.series().stream().map(Chart.Series::name).toList();
+    }
+
+    @Test
+    void smallValuesStayApartOnALogarithmicAxis() {
+        Curves curves = Curves.of(chart(level("a", 1), level("b", 20), level("c", 10_000)));
+
+        assertTrue(curves.logarithmic());
+        assertEquals(List.of("a", "b", "c"), names(curves));
+    }
+
+    @Test
+    void linesThatAreOnlyNearEachOtherAreNotCalledEqualAndKeepTheirValues() {
+        Chart.Lines chart = chart(level("none", 0), level("a", 0.999), level("b", 0.999_996));
+
+        assertEquals(List.of("none", "a ≈ b"), names(Curves.of(chart)));
+        String data = ChartData.json(chart, ChartContext.alone(chart));
+        assertTrue(data.contains("[0.999,0.999]") && data.contains("[0.999996,0.999996]"), data);
+    }
+
+    @Test
+    void linesWithOtherIntervalsStayApart() {
+        double[] at = {0, 1};
+        Chart.Series narrow = Chart.Series.banded("a", at, at, new double[] {0, 0.9}, new double[] {0, 1.1});
+        Chart.Series wide = Chart.Series.banded("b", at, at, new double[] {0, 0.5}, new double[] {0, 1.5});
+
+        assertEquals(List.of("a", "b"), names(Curves.of(chart(narrow, wide))));
+    }
+
+    @Test
+    void aTailThatFallsOnALogarithmicAxisIsDrawnWhole() {
+        double[] falling =
+                Arrays.stream(AT).map(at -> StrictMath.pow(10, -at / 10)).toArray();
+
+        assertTrue(Double.isNaN(
+                Curves.of(chart(Chart.Series.line("a", AT, falling))).end()));
+    }
+
+    @Test
+    void aChangeTooSmallToBeSeenIsNotDenied() {
+        Chart.Series late = rising("a", 10);
+        late.y()[100] = 1.001;
+
+        assertEquals(
+                List.of("Little changes after that until 100 s."),
+                Curves.of(chart(late)).remarks());
     }
 }

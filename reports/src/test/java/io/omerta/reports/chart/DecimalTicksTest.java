@@ -35,4 +35,9 @@ final class DecimalTicksTest {
         assertEquals("1.5×10⁷", ticks.getCeilingTickUnit(5e6).valueToString(1.5e7));
         assertEquals("2×10⁻⁸", ticks.getCeilingTickUnit(1e-8).valueToString(2e-8));
     }
+
+    @Test
+    void labelsHaveTheDigitInWhichTicksDiffer() {
+        assertEquals("1.0000002×10⁷", ticks.getCeilingTickUnit(2.0).valueToString(10_000_002));
+    }
 }

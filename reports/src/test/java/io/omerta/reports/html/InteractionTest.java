@@ -45,6 +45,11 @@ final class InteractionTest {
                     new double[][] {{1, 2, 3, 2, 1}, {1, 1, 1, 1, 1}}));
         }
         charts.addAll(sample.charts());
+        return with(charts);
+    }
+
+    private static RunResult with(List<Chart> charts) {
+        RunResult sample = SampleRun.result();
         return new RunResult(
                 sample.scenario(),
                 sample.title(),
@@ -61,7 +66,10 @@ final class InteractionTest {
     }
 
     private static List<String> said(String actions, Path folder) throws Exception {
-        RunResult result = result();
+        return said(result(), actions, folder);
+    }
+
+    private static List<String> said(RunResult result, String actions, Path folder) throws Exception {
         List<ReportPage.Figure> figures =
                 ChartContext.of(result.charts(), List.of(), result.highlights().stretches()).stream()
                         .map(placed -> new ReportPage.Figure(
@@ -126,6 +134,57 @@ final class InteractionTest {
                                 + "for (const figure of document.querySelectorAll('figure')) await shown(figure);"
                                 + "say([...document.querySelectorAll('figure')].every(figure => figure.querySelector('.live')));"
                                 + "say(document.querySelectorAll('figure b').length);",
+                        folder));
+    }
+
+    private static Chart drops(String variant, double... counts) {
+        return new Chart.Bars(
+                variant + "-drops",
+                "Drops (" + variant + ")",
+                "",
+                "reason",
+                Chart.Axis.linear("messages", ""),
+                List.of("loss", "crash", "partition"),
+                List.of("dropped"),
+                new double[][] {counts},
+                new double[0][],
+                new double[0][]);
+    }
+
+    @Test
+    void eachPanelTellsItsOwnNumbersAndWhatItLeavesOut(@TempDir Path folder) throws Exception {
+        assertEquals(
+                List.of("1,234,568", "None at crash, partition.", "123,456", "None at loss, partition.", "caption: "),
+                said(
+                        with(List.of(drops("few", 1_234_567.8, 0, 0), drops("many", 0, 123_456, 0))),
+                        "const figure = await shown(document.querySelector('.matrix'));"
+                                + "figure.querySelectorAll('.live').forEach(live => { say(live.querySelector('.number').textContent); say(live.lastChild.textContent); });"
+                                + "say('caption: ' + figure.querySelector('figcaption').textContent);",
+                        folder));
+    }
+
+    @Test
+    void aValueBetweenTwoGapsIsSeenAndTicksDiffer(@TempDir Path folder) throws Exception {
+        Chart chart = new Chart.Lines(
+                "gaps",
+                "Gaps",
+                "",
+                Chart.Axis.linear("nodes", ""),
+                Chart.Axis.linear("delay", "ms"),
+                List.of(Chart.Series.line(
+                        "a", new double[] {0, 1, 2, 3, 4}, new double[] {500.01, 500.02, Double.NaN, 500.05, Double.NaN
+                        })),
+                false);
+
+        assertEquals(
+                List.of("true", "true"),
+                said(
+                        with(List.of(chart)),
+                        "const figure = await shown(document.querySelector('figure')); let plot; const draw = plots.draw;"
+                                + "plots.draw = (part, look) => (plot = draw(part, look)); button(figure, 'log').click(); button(figure, 'log').click(); await frame();"
+                                + "const pixel = plot.ctx.getImageData(plot.valToPos(3, 'x', true), plot.valToPos(500.05, 'y', true), 1, 1).data;"
+                                + "say(pixel[2] - pixel[0] > 100);"
+                                + "const ticks = plot.axes[1]._values; say(new Set(ticks).size === ticks.length);",
                         folder));
     }
 }

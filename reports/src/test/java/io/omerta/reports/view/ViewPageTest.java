@@ -115,4 +115,42 @@ final class ViewPageTest {
         Map<String, IntColumn> columns = recording.columns();
         assertEquals(Recording.EVENTS_MAX, columns.get("from").size());
     }
+
+    @Test
+    void aMessageThatIsSentAgainLeadsToItsOwnSending(@TempDir Path folder) throws Exception {
+        Recording recording = recording("ticks");
+        for (int tick = 1; tick <= 3; tick++) {
+            int step = recording.step(tick * 100 * MILLI, 0, "5e55", "00 Buyer", "timeout", -1, "", "ASKING", "");
+            recording.sent(step, 1, "TICK", "number " + tick);
+            if (tick != 2) {
+                recording.step(
+                        (tick * 100 + 20) * MILLI, 1, "5e55", "00 Seller", "TICK", 0, "number " + tick, "IDLE", "");
+            }
+        }
+
+        String seen = after(
+                ViewPage.html(recording),
+                "document.querySelectorAll('#chart .cross').forEach(cross => say('lost ' + cross.parentNode.querySelector('text').textContent));"
+                        + "[...document.querySelectorAll('#chart g[data-step]')].pop().dispatchEvent(new MouseEvent('click', {bubbles: true}));"
+                        + "say(document.querySelector('#detail button').textContent);",
+                folder);
+
+        assertEquals(List.of("lost 00:00:00.200", "00:00:00.300 00 Buyer: timeout → ASKING"), Browser.said(seen));
+    }
+
+    @Test
+    void aMessageMayTakeHours(@TempDir Path folder) throws Exception {
+        Recording recording = recording("slow");
+        recording.message(0, 7_200_000 * MILLI, 0, 2, "block", 100, "");
+
+        String seen = after(
+                ViewPage.html(recording),
+                "document.getElementById('search').value = 'block';"
+                        + "document.getElementById('search').dispatchEvent(new Event('change'));"
+                        + "document.querySelector('#detail button').click();"
+                        + "say(document.querySelector('#detail p').textContent); say(document.getElementById('now').textContent);",
+                folder);
+
+        assertEquals(List.of("sent at 00:00:00.000, took 7,200 s, 100 bytes", "02:00:00.000"), Browser.said(seen));
+    }
 }
