@@ -87,6 +87,61 @@ final class Change {
         return path.get(0).span();
     }
 
+    /** Where the value goes. */
+    Place place() {
+        return Place.of(key());
+    }
+
+    /** The dotted key. */
+    String key() {
+        StringBuilder key = new StringBuilder();
+        path.forEach(
+                step -> key.append(step.isIndex() || key.isEmpty() ? "" : ".").append(step.text()));
+        return key.toString();
+    }
+
+    /** The value in flow style. */
+    String yaml() {
+        return value.asYaml();
+    }
+
+    /** Whether it adds to a list. */
+    boolean adds() {
+        return adds;
+    }
+
+    /** The change that puts another value at the same place. */
+    Change putting(YamlNode other) {
+        return new Change(path, other, false);
+    }
+
+    /** Whether it changes what stands at a dotted key, or a part of that. */
+    boolean isWithin(String outer) {
+        String key = key();
+        return key.equals(outer) || key.startsWith(outer + ".") || key.startsWith(outer + "[");
+    }
+
+    /** Changes that are meant together, in their order, but each before those whose values it would take away. */
+    static List<Change> outerFirst(List<Change> changes) {
+        List<Change> ordered = new ArrayList<>();
+        for (Change change : changes) {
+            int place = 0;
+            while (place < ordered.size() && !change.replaces(ordered.get(place))) {
+                place++;
+            }
+            ordered.add(place, change);
+        }
+        return ordered;
+    }
+
+    private boolean replaces(Change other) {
+        String key = key();
+        boolean ofKind =
+                path.size() > 1 && KIND_KEYS.contains(path.get(path.size() - 1).text());
+        String replaced = ofKind ? key.substring(0, key.lastIndexOf('.')) : key;
+        return other.isWithin(replaced) && !isWithin(other.key());
+    }
+
     private static @Nullable List<Step> steps(String key, Span span, boolean exact, Problems problems) {
         List<Step> steps = new ArrayList<>();
         int column = span.column();
@@ -120,7 +175,7 @@ final class Change {
 
     private YamlNode put(YamlNode node, int depth, String label, Problems problems) {
         if (depth == path.size()) {
-            return adds ? added(node) : value;
+            return adds ? added(node, label, problems) : value;
         }
         Step step = path.get(depth);
         String below = step.isIndex() || label.isEmpty() ? label + step.text() : label + "." + step.text();
@@ -147,9 +202,15 @@ final class Change {
         return putKey(mapping, step, depth, below, problems);
     }
 
-    /** What is no list is taken for an empty one: that the key holds none is found when the tree is read. */
-    private YamlNode added(YamlNode node) {
-        List<YamlNode> items = new ArrayList<>(node instanceof Sequence sequence ? sequence.items() : List.of());
+    private YamlNode added(YamlNode node, String label, Problems problems) {
+        if (!(node instanceof Sequence sequence)) {
+            problems.add(
+                    path.get(path.size() - 1).span(),
+                    "nothing can be added to " + label + ": it is " + node.kind() + ", not a list",
+                    "give the whole value: " + label + "=...");
+            return node;
+        }
+        List<YamlNode> items = new ArrayList<>(sequence.items());
         items.add(value);
         return new Sequence(value.span(), items);
     }
@@ -160,8 +221,8 @@ final class Change {
         if (isLast && KIND_KEYS.contains(step.text()) && !sameText(old, value)) {
             return new Mapping(mapping.span(), List.of(new Entry(step.text(), step.span(), value)));
         }
-        boolean indexFollows = !isLast && path.get(depth + 1).isIndex();
-        YamlNode absent = indexFollows ? new Sequence(step.span(), List.of()) : new Mapping(step.span(), List.of());
+        boolean isList = isLast ? adds : path.get(depth + 1).isIndex();
+        YamlNode absent = isList ? new Sequence(step.span(), List.of()) : new Mapping(step.span(), List.of());
         YamlNode inner = old == null ? absent : old.value();
         Entry entry = new Entry(
                 step.text(), old == null ? step.span() : old.keySpan(), put(inner, depth + 1, below, problems));

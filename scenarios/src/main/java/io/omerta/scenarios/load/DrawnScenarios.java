@@ -7,7 +7,10 @@ import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.random.RandomStreams;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Draws scenarios from the text of one.
@@ -30,15 +33,28 @@ record DrawnScenarios(String text, Path directory, List<String> omit, List<Sweep
         return new RandomStreams(seed).stream(PURPOSE + list, element).nextBoolean();
     }
 
-    private static String value(long seed, Sweep.Axis axis) {
-        int choice = new RandomStreams(seed)
-                .stream(PURPOSE + axis.key()).nextInt(axis.values().size());
-        return axis.values().get(choice);
+    /** What is drawn for each setting, and for those that change together with it. */
+    private Map<String, String> values(long seed) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (Sweep.Axis axis : vary) {
+            int choice = new RandomStreams(seed)
+                    .stream(PURPOSE + axis.key()).nextInt(axis.values().size());
+            values.put(axis.key(), axis.values().get(choice));
+            axis.companions().forEach((key, others) -> values.put(key, others.get(choice)));
+        }
+        return values;
+    }
+
+    /** Values are put in while nothing is missing: a key names an element by its place in the whole list. */
+    private ScenarioDraft varied(long seed) {
+        return ScenarioDraft.of(text, directory)
+                .without(ScenarioSchema.SWARM_KEY)
+                .with(values(seed));
     }
 
     @Override
     public List<String> choices(long seed) {
-        ScenarioDraft whole = ScenarioDraft.of(text, directory);
+        ScenarioDraft whole = varied(seed);
         List<String> choices = new ArrayList<>();
         for (String list : omit) {
             List<String> in = new ArrayList<>();
@@ -49,7 +65,7 @@ record DrawnScenarios(String text, Path directory, List<String> omit, List<Sweep
             }
             choices.add(list + ": " + (in.isEmpty() ? "none" : String.join(", ", in)));
         }
-        vary.forEach(axis -> choices.add(axis.key() + ": " + value(seed, axis)));
+        values(seed).forEach((key, value) -> choices.add(key + ": " + value));
         return choices;
     }
 
@@ -66,14 +82,13 @@ record DrawnScenarios(String text, Path directory, List<String> omit, List<Sweep
 
     @Override
     public Scenario draw(long seed) {
-        ScenarioDraft draft = ScenarioDraft.of(text, directory).without(ScenarioSchema.SWARM_KEY);
-        for (String list : omit) {
+        ScenarioDraft draft = varied(seed);
+        // A list within an element of another comes first, while that element is still in its place.
+        for (String list :
+                omit.stream().distinct().sorted(Comparator.reverseOrder()).toList()) {
             for (int i = draft.length(list) - 1; i >= 0; i--) {
                 draft = isIn(seed, list, i) ? draft : draft.without(list, i, i + 1);
             }
-        }
-        for (Sweep.Axis axis : vary) {
-            draft = draft.with(axis.key(), value(seed, axis));
         }
         Scenario scenario = draft.load();
         if (scenario == null) {

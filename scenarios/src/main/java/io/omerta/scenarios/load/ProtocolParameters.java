@@ -42,10 +42,7 @@ final class ProtocolParameters {
 
     private static final SchemaNode<Given> VALUE = new EitherSchema<>(List.of(
             new Form<>(Shape.NUMBER, new NumberSchema(Range.atLeast(0)).map(ProtocolParameters::number)),
-            new Form<>(
-                    Shape.TEXT,
-                    QuantitySchema.durationAtLeast(0)
-                            .map(nanos -> new Given(Long.toString(TimeUnit.NANOSECONDS.toMillis(nanos)), true)))));
+            new Form<>(Shape.TEXT, QuantitySchema.durationAtLeast(0).refine(ProtocolParameters::duration))));
 
     static final SchemaNode<Map<String, Given>> SCHEMA =
             new MapSchema<>(Names.Kind.PARAMETER, "WITNESS_COUNT", VALUE).refine(ProtocolParameters::check);
@@ -54,6 +51,15 @@ final class ProtocolParameters {
 
     private static List<ProtocolModel> models() {
         return ProtocolChanges.TRANSACTIONS.stream().map(ShippedModels::of).toList();
+    }
+
+    private static @Nullable Given duration(long nanos, YamlNode node, Reading reading) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+        if (TimeUnit.MILLISECONDS.toNanos(millis) != nanos) {
+            reading.problem(node.span(), reading.label() + " must be a whole number of ms", "");
+            return null;
+        }
+        return new Given(Long.toString(millis), true);
     }
 
     private static Given number(double number) {

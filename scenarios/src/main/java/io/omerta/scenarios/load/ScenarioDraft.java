@@ -143,9 +143,19 @@ public final class ScenarioDraft {
      * @param yaml in flow style
      */
     public ScenarioDraft with(String place, String yaml) {
+        return with(Map.of(place, yaml));
+    }
+
+    /** With values by their places, none of which takes another away. */
+    ScenarioDraft with(Map<String, String> values) {
         Problems problems = new Problems();
-        Change change = Objects.requireNonNull(Change.ofArgument(place + "=" + yaml, problems));
-        YamlNode changed = change.apply(root, problems);
+        List<Change> changes = new ArrayList<>();
+        values.forEach(
+                (place, yaml) -> changes.add(Objects.requireNonNull(Change.ofArgument(place + "=" + yaml, problems))));
+        YamlNode changed = root;
+        for (Change change : Change.outerFirst(changes)) {
+            changed = change.apply(changed, problems);
+        }
         Refusal.ofAny(problems);
         return new ScenarioDraft(directory, changed);
     }

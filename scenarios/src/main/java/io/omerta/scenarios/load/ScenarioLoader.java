@@ -101,9 +101,13 @@ public final class ScenarioLoader {
             Refusal.ofAny(problems);
         }
         YamlNode tree = withName(Objects.requireNonNull(root), nameOf(path));
+        List<Change> changes = new ArrayList<>();
         for (String argument : overrides) {
             Change override = Change.ofArgument(argument, problems);
-            tree = override == null ? tree : override.apply(tree, problems);
+            if (override != null) {
+                changes.add(override);
+                tree = override.apply(override.adds() ? withDefault(tree, override) : tree, problems);
+            }
         }
         extensions = Plugins.of(tree, new FilesBeside(directory, inputs), problems);
         SchemaNode.Bound<Fields> base = readTree(tree, problems);
@@ -112,6 +116,7 @@ public final class ScenarioLoader {
             throw new IllegalStateException("a scenario without problems is read");
         }
         Fields fields = base.value();
+        refuseDrawn(changes, fields, problems);
         List<Variant> variants = new ArrayList<>();
         for (ScenarioSchema.VariantDraft draft : ScenarioSchema.variants(fields)) {
             Variant variant = variant(draft, tree);
@@ -130,11 +135,48 @@ public final class ScenarioLoader {
         Sweep sweep = sweep(fields, tree);
         SwarmSchema.Draft swarm = ScenarioSchema.swarm(fields);
         if (swarm != null) {
-            points(swarm.alone(), tree);
+            points(
+                    swarm.alone(),
+                    Objects.requireNonNull(Place.of(ScenarioSchema.SWARM_KEY).changed(tree, any -> null)));
         }
         Refusal.ofAny(problems);
         return ScenarioSchema.assemble(
                 fields, null, variants, sweep, base.resolved().print(), directory, List.copyOf(inputs));
+    }
+
+    /** The tree with the default of a key written out, so that what is added to it does not take its place. */
+    private YamlNode withDefault(YamlNode tree, Change adding) {
+        Place place = adding.place();
+        if (place.steps().size() == 1 || place.in(tree) != null) {
+            return tree; // lists at the top are empty unless they are given
+        }
+        Problems ignored = new Problems();
+        ScenarioLoader trial = new ScenarioLoader(directory, true);
+        trial.extensions = Plugins.of(tree, new FilesBeside(directory), ignored);
+        SchemaNode.Bound<Fields> bound = trial.readTree(tree, ignored);
+        if (bound == null) {
+            return tree;
+        }
+        String text = bound.resolved().print();
+        YamlNode whole = YamlReader.read(Source.file("defaults", text), text, "scenario", ignored);
+        YamlNode value = whole == null ? null : place.in(whole);
+        // A default that is a mapping selects nobody, which is what an empty list does.
+        return value == null || value instanceof YamlNode.Mapping
+                ? tree
+                : adding.putting(value).apply(tree, ignored);
+    }
+
+    /** A change of what the swarm draws would never take effect. */
+    private static void refuseDrawn(List<Change> changes, Fields fields, Problems found) {
+        SwarmSchema.Draft swarm = ScenarioSchema.swarm(fields);
+        for (String drawn : swarm == null ? List.<String>of() : SweepSchema.keys(swarm.vary())) {
+            changes.stream()
+                    .filter(change -> change.isWithin(drawn))
+                    .forEach(change -> found.add(
+                            change.span(),
+                            change.key() + " would have no effect: each replication draws " + drawn,
+                            "change its values in swarm.vary, or take it out there"));
+        }
     }
 
     /** The sweep with its points, up to the first that has a problem; null if there is none. */
@@ -211,7 +253,7 @@ public final class ScenarioLoader {
         Problems found = new Problems();
         Map<String, String> changes = new LinkedHashMap<>();
         Set<Span> own = new HashSet<>();
-        YamlNode changed = tree;
+        List<Change> all = new ArrayList<>();
         for (YamlNode.Entry entry : draft.changes().entries()) {
             collectSpans(entry, own);
             Change change = Change.ofEntry(entry, found);
@@ -222,15 +264,22 @@ public final class ScenarioLoader {
                 found.add(entry.keySpan(), "a variant cannot change \"" + change.root() + "\"", "");
                 continue;
             }
+            all.add(change);
+        }
+        YamlNode changed = tree;
+        for (Change change : Change.outerFirst(all)) {
             changed = change.apply(changed, found);
-            changes.put(entry.key(), entry.value().asYaml());
+            changes.put(change.key(), change.yaml());
         }
         own.remove(draft.span()); // a point of a sweep stands nowhere of its own: its name has to tell which it is
         SchemaNode.Bound<Fields> bound = found.count() == 0 ? readTree(changed, found) : null;
+        if (bound != null) {
+            refuseDrawn(all, bound.value(), found);
+        }
         for (Problem problem : found.inOrder()) {
             problems.add(own.contains(problem.span()) ? problem : elsewhere(problem, draft));
         }
-        if (bound == null) {
+        if (bound == null || found.count() > 0) {
             return null;
         }
         Fields fields = bound.value();

@@ -45,7 +45,10 @@ final class SwarmSchema {
             "Settings of which each replication takes one value.");
 
     static final SchemaNode<Draft> SCHEMA = ObjectSchema.of(
-            "a swarm", List.of(OMIT, VARY), fields -> new Draft(fields.get(OMIT), fields.get(VARY), fields.span()));
+                    "a swarm",
+                    List.of(OMIT, VARY),
+                    fields -> new Draft(fields.get(OMIT), fields.get(VARY), fields.span()))
+            .checking(fields -> SweepSchema.checkEachOnce(fields, VARY));
 
     private SwarmSchema() {}
 }

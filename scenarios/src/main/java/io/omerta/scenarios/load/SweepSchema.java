@@ -28,10 +28,12 @@ import io.omerta.sim.schema.text.YamlNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Declares sweeps. */
@@ -86,7 +88,8 @@ final class SweepSchema {
     private record Value(String text, boolean number) {}
 
     private static final SchemaNode<Value> VALUE = new EitherSchema<Value>(List.of(
-            new Form<>(Shape.NUMBER, new NumberSchema(Range.ANY).map(number -> new Value(text(exact(number)), true))),
+            new Form<>(
+                    Shape.NUMBER, new NumberSchema(Range.ANY).refine((number, node, reading) -> number(number, node))),
             new Form<>(Shape.TEXT, TextSchema.free("text", "250 ms").map(text -> new Value(text, false))),
             new Form<>(Shape.TRUTH, new BooleanSchema().map(truth -> new Value(truth.toString(), false))),
             new Form<>(Shape.MAPPING, new AnySchema().map(kind -> new Value(kind.asYaml(), false)))));
@@ -157,6 +160,7 @@ final class SweepSchema {
                             List.of(SensitivitySchema.METHOD, SensitivitySchema.FACTORS),
                             List.of(SensitivitySchema.TRAJECTORIES, SensitivitySchema.LEVELS, SensitivitySchema.ROWS))))
             .checking(SweepSchema::checkSize)
+            .checking(fields -> checkEachOnce(fields, AXES))
             .checking(fields -> SensitivitySchema.check(fields, METRICS));
 
     private SweepSchema() {}
@@ -208,6 +212,26 @@ final class SweepSchema {
                         "give as many");
             }
         });
+    }
+
+    /** Every setting that varies along some axes. */
+    static List<String> keys(List<Sweep.Axis> axes) {
+        List<String> keys = new ArrayList<>();
+        for (Sweep.Axis axis : axes) {
+            keys.add(axis.key());
+            keys.addAll(axis.companions().keySet());
+        }
+        return keys;
+    }
+
+    /** Of two values for one setting only one could count. */
+    static void checkEachOnce(Fields fields, Key<List<Sweep.Axis>> axes) {
+        Set<String> seen = new HashSet<>();
+        for (String key : keys(Objects.requireNonNullElse(fields.find(axes), List.of()))) {
+            if (!seen.add(key)) {
+                fields.problem(axes, "\"" + key + "\" varies twice", "remove one");
+            }
+        }
     }
 
     private static void checkSize(Fields fields) {
@@ -262,6 +286,12 @@ final class SweepSchema {
             return exact(i == 0 ? from : to);
         }
         return new BigDecimal(from * StrictMath.pow(to / from, i / (steps - 1.0)), RATIO_DIGITS);
+    }
+
+    /** Whole numbers as they are written: a seed has more digits than a double. */
+    private static Value number(double number, YamlNode node) {
+        String written = node.asYaml();
+        return new Value(text(written.matches("[-+]?[0-9]+") ? new BigDecimal(written) : exact(number)), true);
     }
 
     private static BigDecimal exact(double value) {

@@ -9,7 +9,7 @@ import java.util.Map;
  * The scenario with some values changed.
  *
  * @param name unique among the variants of a scenario
- * @param changes dotted key to the new value as YAML, in the order of the file
+ * @param changes dotted key to the new value as YAML, in the order in which they are made
  * @param scenario the changed scenario, with the expectations that apply to it and no variants of its own
  */
 public record Variant(String name, Map<String, String> changes, Scenario scenario) {
