@@ -88,7 +88,11 @@ final class DevnetCompareCommand implements Callable<Integer> {
                         delays.distanceMax()));
         terminal.out()
                 .println("outcomes and counts: " + verdict(comparison.isSame()) + "; delays: "
-                        + verdict(delays.areSame()));
+                        + (Delays.areMeasured(
+                                        delays.simulated().count(),
+                                        delays.transit().count())
+                                ? verdict(delays.areSame())
+                                : "too few to compare"));
     }
 
     private static String verdict(boolean same) {

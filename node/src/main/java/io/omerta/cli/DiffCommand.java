@@ -45,8 +45,11 @@ final class DiffCommand implements Callable<Integer> {
         RunComparison.Divergence divergence = RunComparison.compare(first.side(), second.side());
         List<ReplicationRecord> mine = first.recorded().traces();
         List<ReplicationRecord> theirs = second.recorded().traces();
-        long common = mine.stream().filter(trace -> hasTwin(trace, theirs)).count();
+        long common = RunComparison.common(mine, theirs).size();
         CliExit exit = print(divergence, mine, theirs, common);
+        if (exit == CliExit.HELD) {
+            OtherMeasurements.print(terminal, first.result(), second.result());
+        }
         if (out != null) {
             new ComparisonPage(one, two).write(divergence, common, out, terminal);
         }
@@ -72,11 +75,5 @@ final class DiffCommand implements Callable<Integer> {
                                 ? ""
                                 : "; " + one + " has " + mine.size() + ", " + two + " has " + theirs.size()));
         return CliExit.HELD;
-    }
-
-    private static boolean hasTwin(ReplicationRecord trace, List<ReplicationRecord> others) {
-        return others.stream()
-                .anyMatch(other -> other.variant().equals(trace.variant())
-                        && other.trace().index() == trace.trace().index());
     }
 }

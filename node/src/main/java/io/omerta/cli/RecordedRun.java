@@ -96,7 +96,9 @@ record RecordedRun(Path directory, Path scenarioDirectory, Scenario scenario, Tr
         return TextFile.ofText(text).sha256();
     }
 
-    private @Nullable RunResult result() {
+    /** What the run has measured; null if that is missing or damaged. */
+    @Nullable
+    RunResult result() {
         try {
             return RunReport.read(directory);
         } catch (IOException | IllegalArgumentException damaged) {

@@ -46,13 +46,7 @@ final class ReplayCommand implements Callable<Integer> {
                 recorded.side(),
                 new RunComparison.Side("replay", again.traces(), recorded.side().scenarios()));
         if (divergence == null) {
-            long events = again.traces().stream()
-                    .mapToLong(trace -> trace.trace().events())
-                    .sum();
-            terminal.out()
-                    .println("identical: " + again.traces().size() + " replications, " + events + " events, trace "
-                            + again.result().manifest().traceSha256());
-            return CliExit.HELD.code();
+            return agreement(recorded, again).code();
         }
         new DivergenceText(terminal).print(run.toString(), "replay", divergence);
         List<String> changes = recorded.changes(BuildInfo.ofProcess());
@@ -66,6 +60,30 @@ final class ReplayCommand implements Callable<Integer> {
             changes.forEach(change -> terminal.out().println("  " + change));
         }
         return CliExit.INTERNAL_ERROR.code();
+    }
+
+    /** Says how far the runs agree, of which no replication differs: one that only one of them has was not compared. */
+    private CliExit agreement(RecordedRun recorded, RunOutcome again) {
+        List<ReplicationRecord> before = recorded.recorded().traces();
+        List<ReplicationRecord> common = RunComparison.common(before, again.traces());
+        if (common.isEmpty()) {
+            terminal.out().println("nothing to compare: " + run + " has recorded no replication that was run again");
+            return CliExit.INCONCLUSIVE;
+        }
+        boolean whole = common.size() == before.size();
+        if (whole && common.size() == again.traces().size()) {
+            long events =
+                    common.stream().mapToLong(trace -> trace.trace().events()).sum();
+            terminal.out()
+                    .println("identical: " + common.size() + " replications, " + events + " events, trace "
+                            + again.result().manifest().traceSha256());
+        } else {
+            terminal.out()
+                    .println("identical in " + common.size() + " replications; " + run + " has " + before.size()
+                            + ", the replay has " + again.traces().size());
+        }
+        OtherMeasurements.print(terminal, recorded.result(), again.result());
+        return whole ? CliExit.HELD : CliExit.INCONCLUSIVE;
     }
 
     private RunOutcome again(RecordedRun recorded) {

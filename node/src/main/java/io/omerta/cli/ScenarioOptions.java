@@ -10,6 +10,7 @@ import io.omerta.sim.schema.text.NearestMatch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -85,7 +86,22 @@ final class ScenarioOptions {
             throw new InvalidInputException(file + ": unknown variant \"" + variant + "\"; "
                     + (names.isEmpty() ? "the scenario has no variants" : NearestMatch.hint(variant, names)));
         }
-        return scenario.variants().get(index).scenario();
+        // The command that repeats a replication names its variant, its seed, and that there is one.
+        Variant chosen = scenario.variants().get(index);
+        List<String> own = changed.stream()
+                .filter(change -> Stream.of("seed", "replications")
+                        .anyMatch(key ->
+                                change.startsWith(key + "=") && chosen.changes().containsKey(key)))
+                .map(change -> "variants[" + index + "].set." + change)
+                .toList();
+        if (own.isEmpty()) {
+            return chosen.scenario();
+        }
+        changed.addAll(own);
+        return ScenarioLoader.load(file, changed, pointsOnDemand)
+                .variants()
+                .get(index)
+                .scenario();
     }
 
     Path file() {

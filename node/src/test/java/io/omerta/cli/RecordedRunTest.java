@@ -94,6 +94,60 @@ class RecordedRunTest {
         assertFalse(transcript.out().contains("not deterministic"), transcript.out());
     }
 
+    @Test
+    void aReplayCountsOnlyTheReplicationsThatItCompared() throws IOException {
+        run(0, "run", scenario().toString(), "--out", folder.resolve("out").toString());
+        Path resolved = latest().resolve("scenario.resolved.yaml");
+        String text = Files.readString(resolved);
+
+        Files.writeString(resolved, text.replace("replications: 2", "replications: 5"));
+        run(0, "replay", latest().toString());
+        assertTrue(transcript.out().endsWith(" has 2, the replay has 5\n"), transcript.out());
+
+        Files.writeString(resolved, text.replace("replications: 2", "replications: 1"));
+        run(CliExit.INCONCLUSIVE.code(), "replay", latest().toString());
+
+        Files.writeString(
+                latest().resolve("traces.json"), "{\"schema_version\": 1, \"scenario_file\": \"x\", \"traces\": []}");
+        run(CliExit.INCONCLUSIVE.code(), "replay", latest().toString());
+        assertTrue(transcript.out().contains("nothing to compare"), transcript.out());
+    }
+
+    @Test
+    void runsOfTheSameEventsSayWhatTheyMeasuredDifferently() throws IOException {
+        String out = folder.resolve("out").toString();
+        run(0, "run", scenario().toString(), "--out", out);
+        Path first = latest();
+        run(0, "replay", first.toString());
+        assertFalse(transcript.out().contains("not what was measured"), transcript.out());
+        run(0, "run", scenario().toString(), "--set", "warm_up=2 s", "--out", out);
+
+        run(0, "diff", first.toString(), latest().toString());
+        assertTrue(transcript.out().contains("the events are the same, but not what was measured: "), transcript.out());
+    }
+
+    @Test
+    void theSeedAndTheReplicationsThatAreAskedForWinOverThoseOfTheChosenVariant() throws IOException {
+        Path scenario = scenario();
+        Files.writeString(scenario, SCENARIO + "variants: [{name: a, set: {seed: 5, replications: 3}}]\n");
+
+        run(
+                0,
+                "run",
+                scenario.toString(),
+                "--variant",
+                "a",
+                "--seed",
+                "9",
+                "--replications",
+                "1",
+                "--out",
+                folder.resolve("out").toString());
+
+        String resolved = Files.readString(latest().resolve("scenario.resolved.yaml"));
+        assertTrue(resolved.contains("\nseed: 9\nreplications: 1\n"), resolved);
+    }
+
     /** The folder was written by the program before run folders kept the files that scenarios name. */
     @Test
     void aRunOfAnEarlierProgramIsShownReplayedAndCompared() throws IOException {

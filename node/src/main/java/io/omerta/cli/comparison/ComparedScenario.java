@@ -71,7 +71,12 @@ public final class ComparedScenario {
         } else if (durationNanos == null) {
             throw new InvalidInputException(file + ": live nodes never fall silent; give the scenario a duration");
         }
-        return new ComparedScenario(scenario, sessions, durationNanos);
+        ComparedScenario compared = new ComparedScenario(scenario, sessions, durationNanos);
+        if (compared.simulated(0).locks().isEmpty()) {
+            throw new InvalidInputException(file
+                    + ": no session begins within the duration, so there is nothing to compare; let it last longer");
+        }
+        return compared;
     }
 
     /** Nanoseconds that it takes at most on live nodes. */

@@ -75,7 +75,12 @@ public record SessionComparison(List<Session> sessions, int unusualCounts, int u
     public record Delays(Quantiles simulated, Quantiles live, Quantiles transit, double distance, double distanceMax) {
         /** Whether the network took as long as in the simulator. */
         public boolean areSame() {
-            return distance <= distanceMax;
+            return areMeasured(simulated.count(), transit.count()) && distance <= distanceMax;
+        }
+
+        /** Whether two sets of so many delays are enough to be compared. */
+        public static boolean areMeasured(int one, int other) {
+            return Math.min(one, other) >= 2;
         }
 
         static Delays of(List<SessionTally> runs, SessionTally live) {
@@ -98,8 +103,9 @@ public record SessionComparison(List<Session> sessions, int unusualCounts, int u
         }
 
         private static double distance(double[] one, double[] other) {
-            boolean isMeasured = Math.min(one.length, other.length) >= 2;
-            return isMeasured ? new KolmogorovSmirnovTest().kolmogorovSmirnovStatistic(one, other) : 1;
+            return areMeasured(one.length, other.length)
+                    ? new KolmogorovSmirnovTest().kolmogorovSmirnovStatistic(one, other)
+                    : 1;
         }
     }
 

@@ -71,4 +71,18 @@ class ComparedScenarioTest {
                 .getMessage();
         assertEquals(file + ": live nodes have sessions, but this scenario has none", message);
     }
+
+    @Test
+    void aScenarioThatEndsBeforeItsFirstSessionIsRefused() throws IOException {
+        Path file = file(TOO_FEW.replace("at: 2 s", "at: 1 min"));
+        String message = assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file))
+                .getMessage();
+        assertTrue(String.valueOf(message).contains("nothing to compare"), message);
+    }
+
+    @Test
+    void delaysThatNobodyMeasuredAreNotTheSame() {
+        SessionTally nothing = new SessionTally(0, List.of(), SessionTally.Transit.WHOLE);
+        assertFalse(SessionComparison.Delays.of(List.of(nothing), nothing).areSame());
+    }
 }

@@ -5,6 +5,8 @@ import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.replication.Replications;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,16 @@ public final class RunComparison {
             }
         }
         return null;
+    }
+
+    /** The replications of one run that another has too: those that {@link #compare} compares. */
+    public static List<ReplicationRecord> common(List<ReplicationRecord> mine, List<ReplicationRecord> theirs) {
+        Set<List<Object>> others = theirs.stream().map(RunComparison::place).collect(Collectors.toSet());
+        return mine.stream().filter(trace -> others.contains(place(trace))).toList();
+    }
+
+    private static List<Object> place(ReplicationRecord replication) {
+        return List.of(replication.variant(), replication.trace().index());
     }
 
     private static @Nullable Divergence locate(Side one, ReplicationRecord mine, Side two, ReplicationRecord theirs) {
