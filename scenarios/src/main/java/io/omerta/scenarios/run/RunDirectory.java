@@ -1,6 +1,7 @@
 package io.omerta.scenarios.run;
 
 import io.omerta.reports.RunReport;
+import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Suite;
@@ -77,7 +78,23 @@ public final class RunDirectory {
     public static @Nullable Path find(Path out, Scenario scenario, String label) {
         String name = name(seed(scenario), identity(scenario) + label);
         Path place = out.resolve(scenario.name()).resolve(name);
-        return Files.isRegularFile(place.resolve("index.html")) ? place : null;
+        return Files.isRegularFile(place.resolve("index.html")) && isOf(place, scenario) ? place : null;
+    }
+
+    /** Names are short: of ten thousand points of a sweep, two have the same once in a hundred times. */
+    private static boolean isOf(Path run, Scenario scenario) {
+        try {
+            Map<String, String> kept = ScenarioDraft.of(Files.readString(run.resolve("scenario.resolved.yaml")), run)
+                    .values();
+            Map<String, String> wanted =
+                    ScenarioDraft.of(scenario.resolvedYaml(), run).values();
+            return kept.keySet().equals(wanted.keySet())
+                    && kept.entrySet().stream()
+                            .allMatch(value -> value.getValue().startsWith(INPUTS + "/")
+                                    || value.getValue().equals(wanted.get(value.getKey())));
+        } catch (IOException | InvalidInputException damaged) {
+            return false;
+        }
     }
 
     private static String seed(Scenario scenario) {
