@@ -1,22 +1,32 @@
 package io.omerta.cli;
 
+import io.omerta.scenarios.load.LostChanges;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Which scenario, and what is changed in it: the same for every command that takes one. */
 final class ScenarioOptions {
+    /** Keys in which the command line wins over the one variant that is taken. */
+    private static final List<String> OF_FLAGS = List.of("seed", "replications");
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
+
     @Parameters(index = "0", paramLabel = "FILE", description = "Scenario file; see \"omerta list\".")
     private Path file = Path.of("");
 
@@ -49,7 +59,7 @@ final class ScenarioOptions {
      * @throws InvalidInputException if the file, a change or the variant is not valid
      */
     Scenario load() {
-        return load(List.of());
+        return loadAndWarn(false);
     }
 
     /**
@@ -58,7 +68,7 @@ final class ScenarioOptions {
      * @throws InvalidInputException if the file, a change or the variant is not valid
      */
     Scenario loadOnDemand() {
-        return load(List.of(), true);
+        return loadAndWarn(true);
     }
 
     /**
@@ -67,16 +77,25 @@ final class ScenarioOptions {
      * @throws InvalidInputException if the file, a change or the variant is not valid
      */
     Scenario load(List<String> further) {
-        return load(further, false);
+        return load(further, false, new LostChanges());
     }
 
-    private Scenario load(List<String> further, boolean pointsOnDemand) {
+    private Scenario loadAndWarn(boolean pointsOnDemand) {
+        LostChanges lost = new LostChanges();
+        Scenario scenario = load(List.of(), pointsOnDemand, lost);
+        for (String sentence : lost.sentences(variant())) {
+            Objects.requireNonNull(command).commandLine().getErr().println(Warnings.note(sentence));
+        }
+        return scenario;
+    }
+
+    private Scenario load(List<String> further, boolean pointsOnDemand, LostChanges lost) {
         if (SuiteLoader.isSuite(file)) {
             throw new InvalidInputException(file + " is a suite of scenarios; run it with: omerta suite " + file);
         }
         List<String> changed = overrides();
         changed.addAll(further);
-        Scenario scenario = ScenarioLoader.load(file, changed, pointsOnDemand);
+        Scenario scenario = ScenarioLoader.load(file, changed, pointsOnDemand, lost);
         if (variant == null) {
             return scenario;
         }
@@ -88,8 +107,9 @@ final class ScenarioOptions {
         }
         // The command that repeats a replication names its variant, its seed, and that there is one.
         Variant chosen = scenario.variants().get(index);
+        lost.excuse(OF_FLAGS);
         List<String> own = changed.stream()
-                .filter(change -> Stream.of("seed", "replications")
+                .filter(change -> OF_FLAGS.stream()
                         .anyMatch(key ->
                                 change.startsWith(key + "=") && chosen.changes().containsKey(key)))
                 .map(change -> "variants[" + index + "].set." + change)

@@ -95,6 +95,33 @@ class CommandsTest {
     }
 
     @Test
+    void aValueThatSomethingLaterTakesAwayIsWarnedOf() {
+        String file = gossip(SmallScenario.GOSSIP + SmallScenario.VARIANTS);
+
+        assertWarned("workload.fanout has no effect in few, many: ", file, "--set=workload.fanout=4");
+        assertWarned("workload.fanout has no effect in few: ", file, "--set=workload.fanout=4", "--variant=few");
+        assertEquals(0, run("validate", file, "--set=workload.messages=4", "--set=seed=1", "--seed=2"));
+        assertEquals("", transcript.err());
+
+        file = gossip(SmallScenario.GOSSIP + "sweep: {axes: [{key: workload.fanout, values: [2, 3]}]}\n");
+        assertWarned("workload.fanout has no effect in the sweep: ", file, "--set=workload.fanout=4");
+
+        file = gossip(SmallScenario.GOSSIP);
+        assertWarned(
+                "workload.messages has no effect: a later --set",
+                file,
+                "--set=workload.messages=4",
+                "--set=workload.type=gossipsub");
+    }
+
+    private void assertWarned(String warning, String... arguments) {
+        assertEquals(
+                0,
+                run(Stream.concat(Stream.of("validate"), Stream.of(arguments)).toArray(String[]::new)));
+        assertTrue(transcript.err().contains(warning), transcript.err());
+    }
+
+    @Test
     void theReplayCommandThatIsShownGivesTheSameTrace() {
         output("run", gossip(SmallScenario.GOSSIP), "--seed", "7", "--set", "workload.fanout=3", "--out", out());
         String trace = valueOf("trace");

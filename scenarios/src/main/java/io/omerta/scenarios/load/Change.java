@@ -115,6 +115,12 @@ final class Change {
         return new Change(path, other, false);
     }
 
+    /** Whether its value is still in a tree to which it, and others after it, were applied. */
+    boolean standsIn(YamlNode tree) {
+        YamlNode found = place().in(tree);
+        return found != null && found.span().equals(value.span());
+    }
+
     /** Whether it changes what stands at a dotted key, or a part of that. */
     boolean isWithin(String outer) {
         String key = key();

@@ -30,6 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads scenario files. */
@@ -45,8 +46,15 @@ public final class ScenarioLoader {
     /** Whether the points of a design are read when they are asked for, and not checked before. */
     private final boolean pointsOnDemand;
 
+    private final LostChanges lost;
+
     private ScenarioLoader(Path directory, boolean pointsOnDemand) {
+        this(directory, pointsOnDemand, new LostChanges());
+    }
+
+    private ScenarioLoader(Path directory, boolean pointsOnDemand, LostChanges lost) {
         this.directory = directory;
+        this.lost = lost;
         this.pointsOnDemand = pointsOnDemand;
     }
 
@@ -69,6 +77,15 @@ public final class ScenarioLoader {
      * @throws InvalidInputException with every problem of the file, in order of position
      */
     public static Scenario load(Path file, List<String> overrides, boolean pointsOnDemand) {
+        return load(file, overrides, pointsOnDemand, new LostChanges());
+    }
+
+    /**
+     * The same for one who wants to know which overrides have no effect.
+     *
+     * @param lost is told of them
+     */
+    public static Scenario load(Path file, List<String> overrides, boolean pointsOnDemand, LostChanges lost) {
         TextFile text;
         try {
             text = TextFile.scenario(file);
@@ -76,7 +93,7 @@ public final class ScenarioLoader {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
         Path parent = file.getParent();
-        return new ScenarioLoader(parent == null ? Path.of("") : parent, pointsOnDemand)
+        return new ScenarioLoader(parent == null ? Path.of("") : parent, pointsOnDemand, lost)
                 .read(file.toString(), text, overrides);
     }
 
@@ -117,9 +134,10 @@ public final class ScenarioLoader {
         }
         Fields fields = base.value();
         refuseDrawn(changes, fields, problems);
+        lost.applied(changes, tree);
         List<Variant> variants = new ArrayList<>();
         for (ScenarioSchema.VariantDraft draft : ScenarioSchema.variants(fields)) {
-            Variant variant = variant(draft, tree);
+            Variant variant = variant(draft, tree, changed -> lost.inVariant(draft.name(), changed));
             if (variant != null) {
                 variants.add(variant);
                 if (ScenarioSchema.compares(fields) && variant.scenario().seed() != ScenarioSchema.seed(fields)) {
@@ -204,7 +222,7 @@ public final class ScenarioLoader {
 
     private Variant point(ScenarioSchema.VariantDraft draft, YamlNode tree, List<InputFile> before) {
         inputs.addAll(before);
-        Variant point = variant(draft, tree);
+        Variant point = variant(draft, tree, lost::inPoint);
         Refusal.ofAny(problems);
         return Objects.requireNonNull(point);
     }
@@ -212,7 +230,7 @@ public final class ScenarioLoader {
     private List<Variant> points(List<ScenarioSchema.VariantDraft> drafts, YamlNode tree) {
         List<Variant> points = new ArrayList<>();
         for (ScenarioSchema.VariantDraft draft : drafts) {
-            Variant point = variant(draft, tree);
+            Variant point = variant(draft, tree, lost::inPoint);
             if (point == null) {
                 break; // one problem stands for those that its neighbours would have
             }
@@ -249,7 +267,8 @@ public final class ScenarioLoader {
         return entry == null ? Span.whole(tree.span().source()) : entry.value().span();
     }
 
-    private @Nullable Variant variant(ScenarioSchema.VariantDraft draft, YamlNode tree) {
+    /** @param shown the tree with the changes of the variant */
+    private @Nullable Variant variant(ScenarioSchema.VariantDraft draft, YamlNode tree, Consumer<YamlNode> shown) {
         Problems found = new Problems();
         Map<String, String> changes = new LinkedHashMap<>();
         Set<Span> own = new HashSet<>();
@@ -271,6 +290,7 @@ public final class ScenarioLoader {
             changed = change.apply(changed, found);
             changes.put(change.key(), change.yaml());
         }
+        shown.accept(changed);
         own.remove(draft.span()); // a point of a sweep stands nowhere of its own: its name has to tell which it is
         SchemaNode.Bound<Fields> bound = found.count() == 0 ? readTree(changed, found) : null;
         if (bound != null) {

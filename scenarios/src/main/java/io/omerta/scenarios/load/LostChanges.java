@@ -1,0 +1,77 @@
+package io.omerta.scenarios.load;
+
+import io.omerta.sim.schema.text.YamlNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Values of {@code --set} that something applied later has taken away again: another one, a variant, or a point of a sweep. */
+public final class LostChanges {
+    private final List<Change> standing = new ArrayList<>();
+    private final Set<String> lostEverywhere = new LinkedHashSet<>();
+    private final Set<String> lostInSweep = new LinkedHashSet<>();
+    private final Map<String, Set<String>> variantsByKey = new LinkedHashMap<>();
+
+    /** @param tree with all changes applied. Whoever gives a key twice means the last. */
+    void applied(List<Change> changes, YamlNode tree) {
+        Map<String, Change> last = new LinkedHashMap<>();
+        changes.forEach(change -> last.put(change.key(), change));
+        for (Change change : last.values()) {
+            if (change.standsIn(tree)) {
+                standing.add(change);
+            } else {
+                lostEverywhere.add(change.key());
+            }
+        }
+    }
+
+    void inVariant(String name, YamlNode tree) {
+        lost(tree).forEach(key -> variantsByKey
+                .computeIfAbsent(key, any -> new LinkedHashSet<>())
+                .add(name));
+    }
+
+    void inPoint(YamlNode tree) {
+        lostInSweep.addAll(lost(tree));
+    }
+
+    private List<String> lost(YamlNode tree) {
+        return standing.stream()
+                .filter(change -> !change.standsIn(tree))
+                .map(Change::key)
+                .toList();
+    }
+
+    /** Forgets what variants do to some keys, because the caller puts them in again. */
+    public void excuse(List<String> keys) {
+        keys.forEach(variantsByKey::remove);
+    }
+
+    /**
+     * A sentence for each.
+     *
+     * @param variant the only one that is run, or "" for all
+     */
+    public List<String> sentences(String variant) {
+        List<String> sentences = new ArrayList<>();
+        lostEverywhere.forEach(key -> sentences.add(
+                "--set " + key + " has no effect: a later --set replaces its object; give that one first"));
+        variantsByKey.forEach((key, names) -> {
+            List<String> concerned = names.stream()
+                    .filter(name -> variant.isEmpty() || name.equals(variant))
+                    .toList();
+            if (!concerned.isEmpty()) {
+                sentences.add("the value given for " + key + " has no effect in " + String.join(", ", concerned)
+                        + ": what a variant sets wins; change that, in variants[N].set");
+            }
+        });
+        if (variant.isEmpty()) {
+            lostInSweep.forEach(key -> sentences.add("the value given for " + key
+                    + " has no effect in the sweep: what a point sets wins; change that, in sweep"));
+        }
+        return sentences;
+    }
+}
