@@ -55,6 +55,23 @@ class SessionFindingsTest {
     }
 
     @Test
+    void aSettlementUnderProtestIsASettlement() {
+        String first =
+                "BROADCAST(witnesses, PROVIDER_CLAIM) ) AWAITING_SETTLEMENT -> RECORDING on SETTLEMENT_RESULT when";
+        String later = "( settlement = message.settlement signatures = message.signatures"
+                + " settlement_hash = HASH(settlement) ) OBJECTING -> SETTLED_UNDER_PROTEST on timeout(DISPUTE_WINDOW)"
+                + " ( APPEND(chain, PAYMENT_RECEIVED)";
+        RunOutcome run = run(
+                1,
+                LOCK,
+                "workload.changes=[{transaction: '02', replace: '" + first + "', with: '" + first + " false and'},"
+                        + " {transaction: '02', replace: '" + later + "', with: 'and false " + later + "'}]");
+
+        assertEquals(1, metric(run, "sessions.paid"));
+        assertOutcome(Outcome.HELD, run, "one-result");
+    }
+
+    @Test
     void anEscrowThatFallsBackThoughItsProviderWasPaidViolatesConservation() {
         RunOutcome run =
                 run(1, LOCK, "faults=[{type: partition, at: 1 min, duration: 40 d, groups: [[node_0], others]}]");

@@ -79,8 +79,8 @@ final class SessionMarks implements StepWatcher {
         } else if (step.isOf("01") && step.enters("Consumer", "SESSION_ENDED")) {
             attested++;
         } else if (step.isOf("02")) {
-            settled += step.enters("Consumer", "SETTLED") ? 1 : 0;
-            paid += step.enters("Provider", "SETTLED") ? 1 : 0;
+            settled += step.settles("Consumer") ? 1 : 0;
+            paid += step.settles("Provider") ? 1 : 0;
         }
     }
 

@@ -21,7 +21,7 @@ final class SessionTimes implements StepWatcher {
     /** A column of times: when the machine of a role came into a state, in one version of the protocol or the other. */
     private record Milestone(String column, String transaction, String role, String state, String stateOfVersion2) {
         boolean isReached(SessionStep step) {
-            return step.enters(role, state) && step.isOf(transaction)
+            return (state.equals("SETTLED") ? step.settles(role) : step.enters(role, state) && step.isOf(transaction))
                     || step.enters(role, stateOfVersion2) && step.isOf(transaction + "@2");
         }
     }

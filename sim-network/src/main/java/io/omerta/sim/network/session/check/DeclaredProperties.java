@@ -51,7 +51,7 @@ public final class DeclaredProperties implements SessionCheck {
     private static Map<String, Role> rolesOf(TransactionSpec transaction) {
         List<ActorModel> actors = transaction.model().actors();
         List<PropertySpec> invariants = transaction.properties().stream()
-                .filter(property -> property.deadlineMillis() == 0)
+                .filter(property -> property.model().deadline() == null)
                 .toList();
         List<Sight> together = Sight.of(invariants, actors);
         int[][] visible = together.stream().map(sight -> sight.variables).toArray(int[][]::new);

@@ -35,7 +35,13 @@ public final class OneResult implements SessionCheck {
         return transaction.equals("00")
                 ? Interest.NONE.andSetting(List.of("lock_hash"))
                 : Interest.arrivalsIn(
-                        "SESSION_COMPLETE", "SESSION_ENDED", "DONE", "SETTLED", "AWAITING_ACKNOWLEDGEMENTS", "CLOSED");
+                        "SESSION_COMPLETE",
+                        "SESSION_ENDED",
+                        "DONE",
+                        "SETTLED",
+                        "SETTLED_UNDER_PROTEST",
+                        "AWAITING_ACKNOWLEDGEMENTS",
+                        "CLOSED");
     }
 
     @Override
@@ -49,8 +55,8 @@ public final class OneResult implements SessionCheck {
                 || step.enters("Witness", "DONE")) {
             compare(step, attestations, Variables.of(step.machine(), "attestation"));
         } else if (step.isOf("02")
-                && (step.enters("Consumer", "SETTLED")
-                        || step.enters("Provider", "SETTLED")
+                && (step.settles("Consumer")
+                        || step.settles("Provider")
                         || step.enters("Witness", "AWAITING_ACKNOWLEDGEMENTS")
                         || step.enters("Witness", "CLOSED"))) {
             compare(step, settlements, Variables.of(step.machine(), "settlement_hash"));

@@ -90,6 +90,11 @@ public record SessionStep(
         return isArrival() && state().equals(state) && key.role().equals(role);
     }
 
+    /** Whether a party of version 1 has recorded the settlement for good by this step, gladly or not. */
+    public boolean settles(String role) {
+        return isOf("02") && (enters(role, "SETTLED") || enters(role, "SETTLED_UNDER_PROTEST"));
+    }
+
     public boolean isOf(String transaction) {
         return key.transaction().equals(transaction);
     }
