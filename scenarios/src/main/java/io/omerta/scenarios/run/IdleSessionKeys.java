@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run;
 
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.session.behaviour.Behaviour;
@@ -20,6 +21,7 @@ final class IdleSessionKeys {
     private static final List<Part> OF_VERSION_2 = List.of(
             new Part("dealt", Metered::dealtMicros),
             new Part("strangers", Metered::strangers),
+            new Part("lock_duration", Metered::lockNanos),
             new Part("laptops", Metered::laptops),
             new Part("companions", Metered::companions),
             new Part("away", metered -> metered.absence() != null),
@@ -40,6 +42,9 @@ final class IdleSessionKeys {
                     "workload.faulty[" + i + "]", spec.faulty().get(i).nodes(), scenario, idle);
         }
         addKnowledge(spec, idle);
+        if (spec.isMetered()) {
+            addMeters(scenario, spec, idle);
+        }
         addLostDisks(scenario.mesh().faults(), idle);
         Long duration = scenario.durationNanos();
         for (int i = 0; i < spec.locks().size(); i++) {
@@ -58,6 +63,16 @@ final class IdleSessionKeys {
                     && !Objects.equals(part.value.apply(spec.metered()), part.value.apply(Metered.USUAL))) {
                 idle.add(sentence("metered." + part.key, "only " + otherVersion(spec) + " has it"));
             }
+        }
+    }
+
+    /** Nobody takes a lock with another number of them, and a run without locks violates nothing. */
+    private static void addMeters(Scenario scenario, SessionsSpec spec, List<String> idle) {
+        SessionsSpec.Absence absence = spec.metered().absence();
+        int meters = absence == null ? MoneyLock.CABAL : IdleSettings.count(absence.meters(), scenario);
+        if (meters != MoneyLock.CABAL) {
+            idle.add((meters == 0 ? "nobody signs for a consumer that is away" : "no lock can be made")
+                    + ": workload.metered.away.meters has " + meters + " nodes, and needs " + MoneyLock.CABAL);
         }
     }
 

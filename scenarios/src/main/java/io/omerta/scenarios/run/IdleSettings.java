@@ -73,16 +73,20 @@ public final class IdleSettings {
         if (selector instanceof NodeSelector.Fraction part && part.fraction() > 0 && part.of(nodes) == 0) {
             idle.add(key + " has no node: its fraction of " + nodes
                     + " is less than half a node; give {count: 1} or more nodes");
-        } else if (selector instanceof NodeSelector.InRegion || selector instanceof NodeSelector.WithAccess) {
-            RandomStreams streams = new RandomStreams(scenario.seed());
-            NodePopulation population = MeshNetwork.population(scenario.mesh().network(), streams);
-            if (new NodeSelection(population)
-                    .select(selector, streams.stream("idle"), new BitSet())
-                    .isEmpty()) {
-                idle.add(key + " has no node in the first replication: none of the " + nodes
-                        + " has that region or connection");
-            }
+        } else if ((selector instanceof NodeSelector.InRegion || selector instanceof NodeSelector.WithAccess)
+                && count(selector, scenario) == 0) {
+            idle.add(key + " has no node in the first replication: none of the " + nodes
+                    + " has that region or connection");
         }
+    }
+
+    /** How many nodes are selected in the first replication. */
+    static int count(NodeSelector selector, Scenario scenario) {
+        RandomStreams streams = new RandomStreams(scenario.seed());
+        NodePopulation population = MeshNetwork.population(scenario.mesh().network(), streams);
+        return new NodeSelection(population)
+                .select(selector, streams.stream("idle"), new BitSet())
+                .cardinality();
     }
 
     private static void addWarmUp(ReplicationModel model, List<String> idle) {

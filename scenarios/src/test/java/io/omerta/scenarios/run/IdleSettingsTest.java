@@ -56,6 +56,7 @@ class IdleSettingsTest {
                 "1 | eclipse | eclipse={victims: {count: 2}, by: {count: 4}}",
                 "1 | metered.strangers | metered.strangers={fraction: 0.5}",
                 "1 | metered.laptops | metered.laptops={fraction: 0.5}",
+                "1 | metered.lock_duration | metered.lock_duration=1 h",
                 "1 | metered.from | metered.from=1 h"
             })
     void aSettingOfTheOtherVersion(int version, String key, String setting) {
@@ -69,6 +70,24 @@ class IdleSettingsTest {
         RunResult used = run(3 - version, "workload." + setting);
         assertEquals(List.of(), warnings(used));
         assertNotEquals(trace(run(3 - version)), trace(used));
+    }
+
+    @Test
+    void aLockWithTooFewMeters() {
+        RunResult none = run(2, "workload.metered.away={meters: {count: 3}, limit: 1 cr}");
+        RunResult some = run(2, "workload.metered.away={meters: {count: 5}, limit: 1 cr}");
+
+        assertTrue(warnings(none).get(0).startsWith("Warning: no lock can be made: "), warnings(none)::toString);
+        assertEquals(0, locks(none));
+        assertEquals(List.of(), warnings(some));
+        assertTrue(locks(some) > 0);
+    }
+
+    private static double locks(RunResult result) {
+        return result.metrics().stream()
+                .filter(metric -> metric.name().equals("sessions.locked"))
+                .mapToDouble(metric -> metric.estimate().value())
+                .sum();
     }
 
     @Test
