@@ -162,6 +162,16 @@ public final class Lexer {
         return (touchesBefore ? " " : "") + word + (touchesAfter ? " " : "");
     }
 
+    /** Deletes punctuation; between two words or numbers a blank takes its place, lest they become one. */
+    static Fix deletion(Span span) {
+        String text = span.source().text();
+        boolean parts = span.start() > 0
+                && span.end() < text.length()
+                && isWordPart(text.charAt(span.start() - 1))
+                && isWordPart(text.charAt(span.end()));
+        return Fix.replace("delete it", span, parts ? " " : "");
+    }
+
     private void stray() {
         int codePoint = text.codePointAt(offset);
         int end = offset;
@@ -169,7 +179,10 @@ public final class Lexer {
             end += Character.charCount(codePoint);
         }
         if (codePoint == ';') {
-            report(Code.S01, end, "`;` is not used: nothing separates statements, actions and fields", "");
+            Span span = source.span(offset, end);
+            diagnostics.add(
+                    Diagnostic.of(Code.S01, span, "`;` is not used: nothing separates statements, actions and fields")
+                            .withFix(deletion(span)));
         } else if (codePoint == '%') {
             report(Code.S01, end, "there is no remainder operator `%`; the operators are `+`, `-`, `*` and `/`", null);
             add(TokenKind.SLASH, end, true);
@@ -194,8 +207,7 @@ public final class Lexer {
         Span span = source.span(offset, end);
         Diagnostic diagnostic = Diagnostic.of(code, span, message);
         if (replacement != null) {
-            String description = replacement.isEmpty() ? "delete it" : "write `" + replacement.strip() + "`";
-            diagnostic = diagnostic.withFix(Fix.replace(description, span, replacement));
+            diagnostic = diagnostic.withFix(Fix.replace("write `" + replacement.strip() + "`", span, replacement));
         }
         diagnostics.add(diagnostic);
     }

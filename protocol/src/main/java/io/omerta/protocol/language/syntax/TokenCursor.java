@@ -2,7 +2,6 @@ package io.omerta.protocol.language.syntax;
 
 import io.omerta.protocol.language.source.Code;
 import io.omerta.protocol.language.source.Diagnostic;
-import io.omerta.protocol.language.source.Fix;
 import io.omerta.protocol.language.source.Source;
 import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.language.tree.Body;
@@ -163,7 +162,7 @@ final class TokenCursor {
 
     /** Notes that something must go, and takes it. */
     void noteSuperfluous(Code code, String message) {
-        note(Diagnostic.of(code, here(), message).withFix(Fix.replace("delete it", here(), "")));
+        note(Diagnostic.of(code, here(), message).withFix(Lexer.deletion(here())));
         advance();
     }
 

@@ -41,6 +41,15 @@ class FixesTest {
     }
 
     @Test
+    void whatIsDeletedBetweenTwoWordsLeavesThemApart() {
+        assertEquals("enum Verdict (ACCEPT REJECT)", fix("enum Verdict (ACCEPT,REJECT)", SYNTAX));
+        assertEquals("enum Answer (YES NO)", fix("enum Answer (YES;NO)", SYNTAX));
+        assertEquals("struct S (a uint b uint)", fix("struct S (a:uint,b:uint)", SYNTAX));
+        assertEquals("invariant I (f({a 1}))", fix("invariant I (f({a=1}))", SYNTAX));
+        assertEquals("enum Answer (YES NO)", fix("enum Answer (YES, NO,)", SYNTAX));
+    }
+
+    @Test
     void fixingAgainChangesNothing() {
         Source once = Fixes.apply(Source.of("x.omt", "function f(a bool) -> bool (RETURN !a && a || a;)"), SYNTAX)
                 .source();
