@@ -30,22 +30,23 @@ final class DivisionRule {
     private final GuardLogic logic;
     private final Findings findings;
 
-    private DivisionRule(UnitIndex index, GuardLogic logic, Findings findings) {
+    private DivisionRule(UnitIndex index, Findings findings) {
         this.index = index;
-        this.logic = logic;
+        this.logic = new GuardLogic(index);
         this.findings = findings;
     }
 
-    static void check(Unit unit, UnitIndex index, GuardLogic logic, Findings findings) {
-        DivisionRule rule = new DivisionRule(index, logic, findings);
+    static void check(Unit unit, UnitIndex index, Findings findings) {
         for (Declaration declaration : unit.declarations()) {
             if (!findings.isMain(declaration.span())) {
                 continue;
             }
+            DeclarationParts parts = DeclarationParts.of(declaration);
+            DivisionRule rule = new DivisionRule(index.within(parts.fields(), parts.locals()), findings);
             if (declaration instanceof Declaration.Actor actor) {
                 rule.check(new StateGraph(actor));
             } else {
-                DeclarationParts.of(declaration).expressions().forEach(each -> rule.check(each, List.of()));
+                parts.expressions().forEach(each -> rule.check(each, List.of()));
             }
         }
     }
@@ -125,7 +126,8 @@ final class DivisionRule {
             check(binary.left(), facts);
             check(binary.right(), with(facts, binary.left(), binary.operator() == BinaryOperator.AND));
         } else if (expression instanceof Expression.Lambda lambda) {
-            check(lambda.body(), without(facts, lambda.parameter().text()));
+            new DivisionRule(index.within(List.of(), List.of(lambda.parameter())), findings)
+                    .check(lambda.body(), without(facts, lambda.parameter().text()));
         } else {
             Subexpressions.of(expression).forEach(part -> check(part, facts));
         }

@@ -30,7 +30,7 @@ final class FlowRules {
             SenderRules.check(graph, index, findings);
             UnusedInActorRule.check(graph, index, findings);
         }
-        DivisionRule.check(unit, index, logic, findings);
+        DivisionRule.check(unit, index, findings);
         if (!isLibrary(unit)) {
             TrafficRule.check(index, findings);
             UnusedRule.check(unit, index, findings);

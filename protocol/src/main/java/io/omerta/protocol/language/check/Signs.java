@@ -20,7 +20,7 @@ final class Signs {
             return number.get().signum() >= 0;
         }
         if (expression instanceof Expression.NameReference reference) {
-            return index.isUnsigned(reference.name());
+            return index.isUnsignedVariable(reference.name());
         }
         if (expression instanceof Expression.FieldAccess access) {
             return index.isUnsigned(access.field().text());

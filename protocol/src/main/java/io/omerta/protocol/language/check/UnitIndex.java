@@ -30,16 +30,42 @@ final class UnitIndex {
     private static final List<String> UNSIGNED = List.of("uint", "timestamp");
 
     private final Unit unit;
-    private final Map<String, Parameter> parameters = new LinkedHashMap<>();
-    private final Map<String, EnumType> enums = new LinkedHashMap<>();
-    private final Map<String, EnumType> enumByMember = new LinkedHashMap<>();
-    private final Map<String, Message> messages = new LinkedHashMap<>();
-    private final Map<String, List<String>> typesByName = new LinkedHashMap<>();
-    private final Map<String, List<Field>> records = new LinkedHashMap<>();
-    private final Map<String, String> resultByFunction = new LinkedHashMap<>();
+    private final Map<String, Parameter> parameters;
+    private final Map<String, EnumType> enums;
+    private final Map<String, EnumType> enumByMember;
+    private final Map<String, Message> messages;
+    private final Map<String, List<String>> typesByName;
+    private final Map<String, List<Field>> records;
+    private final Map<String, String> resultByFunction;
+
+    /** Names that mean something nearer than a parameter of the transaction. */
+    private final Set<String> hidden = new LinkedHashSet<>();
+
+    /** Those of them whose type is written nowhere. */
+    private final Set<String> untyped = new LinkedHashSet<>();
+
+    private UnitIndex(UnitIndex outer) {
+        this.unit = outer.unit;
+        this.parameters = outer.parameters;
+        this.enums = outer.enums;
+        this.enumByMember = outer.enumByMember;
+        this.messages = outer.messages;
+        this.typesByName = outer.typesByName;
+        this.records = outer.records;
+        this.resultByFunction = outer.resultByFunction;
+        hidden.addAll(outer.hidden);
+        untyped.addAll(outer.untyped);
+    }
 
     UnitIndex(Unit unit) {
         this.unit = unit;
+        this.parameters = new LinkedHashMap<>();
+        this.enums = new LinkedHashMap<>();
+        this.enumByMember = new LinkedHashMap<>();
+        this.messages = new LinkedHashMap<>();
+        this.typesByName = new LinkedHashMap<>();
+        this.records = new LinkedHashMap<>();
+        this.resultByFunction = new LinkedHashMap<>();
         for (Declaration.Parameters group : all(Declaration.Parameters.class)) {
             group.parameters()
                     .forEach(
@@ -71,6 +97,23 @@ final class UnitIndex {
         all(Declaration.Function.class)
                 .forEach(function -> resultByFunction.putIfAbsent(
                         function.name().text(), function.result().name().text()));
+    }
+
+    /**
+     * The same declarations, as they are seen where further names have a meaning.
+     *
+     * @param fields parameters of a function or trigger, variables of a store
+     * @param locals variables of a function, or the parameter of a lambda
+     */
+    UnitIndex within(List<Field> fields, List<Name> locals) {
+        UnitIndex inner = new UnitIndex(this);
+        locals.forEach(local -> inner.untyped.add(local.text()));
+        inner.hidden.addAll(inner.untyped);
+        for (Field field : fields) {
+            inner.hidden.add(field.name().text());
+            inner.untyped.remove(field.name().text());
+        }
+        return inner;
     }
 
     /** All declarations of a kind, those declared twice included. */
@@ -124,6 +167,10 @@ final class UnitIndex {
             return number(unary.operand(), durations, chain).map(BigDecimal::negate);
         }
         if (expression instanceof Expression.NameReference reference && chain > 0) {
+            // The value of a parameter names another parameter, whatever hides that one here.
+            if (chain == MAX_PARAMETER_CHAIN && hidden.contains(reference.name())) {
+                return Optional.empty();
+            }
             return parameter(reference.name())
                     .filter(parameter -> durations || !isDuration(parameter))
                     .flatMap(parameter -> number(parameter.value(), durations, chain - 1));
@@ -140,6 +187,11 @@ final class UnitIndex {
     boolean isUnsigned(String name) {
         List<String> types = typesByName.getOrDefault(name, List.of());
         return !types.isEmpty() && UNSIGNED.containsAll(types);
+    }
+
+    /** The same of a name that stands alone, which may be a local that is only called like something declared. */
+    boolean isUnsignedVariable(String name) {
+        return !untyped.contains(name) && isUnsigned(name);
     }
 
     /** Whether a function declared here gives a result without negative values. */

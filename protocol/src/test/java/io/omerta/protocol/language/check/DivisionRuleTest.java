@@ -120,6 +120,26 @@ class DivisionRuleTest {
         assertEquals(found, places(Code.W10, ACTOR + members + " )").size());
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    function f(N uint) -> fixed ( RETURN 1 / N )                                   | 1
+                    function f(l list<uint>) -> list<fixed> ( RETURN MAP(l, N => 1 / N) )          | 1
+                    function f(a uint) -> fixed ( d = a - 1 RETURN 1 / (d + 1) )                   | 1
+                    actor A ( trigger go(N uint) in [S] S -> T on go ( x = 1 / N ) )               | 1
+                    function f(N uint) -> fixed ( RETURN 1 / (N + 1) )                             | 0
+                    function f(s S) -> fixed ( d = 0 - 1 RETURN 1 / (s.d + 1) )                    | 0
+                    function f(N uint) -> uint ( RETURN N ) function g() -> fixed ( RETURN 1 / N ) | 0
+                    """)
+    void w10TakesANameForWhatItMeansWhereItStands(String declarations, int found) {
+        assertEquals(
+                found,
+                places(Code.W10, PARAMETERS + "struct S ( d uint ) " + declarations)
+                        .size());
+    }
+
     @Test
     void w10LooksIntoLoopsPropertiesAndPayloads() {
         assertEquals(
