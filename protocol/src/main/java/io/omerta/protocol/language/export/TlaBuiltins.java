@@ -123,7 +123,7 @@ final class TlaBuiltins {
         return new TlaTerm(
                 "(" + body + ".signature = Signature_" + message.notation() + "("
                         + arguments.get(1).value() + ", " + body + "))",
-                TlaTerms.present(arguments),
+                TlaTerm.and(TlaTerms.present(arguments), TlaTerms.hasSignature(arguments.get(0))),
                 false);
     }
 

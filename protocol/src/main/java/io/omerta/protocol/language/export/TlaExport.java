@@ -84,7 +84,10 @@ public final class TlaExport {
                 "Different types have different hashes and signatures, even where two values have one encoding, as empty"
                         + " lists have.",
                 "Chains are not kept: appending a block only requires that its fields have values, and what is asked about"
-                        + " chains is any answer."));
+                        + " chains is any answer.",
+                "Bounded ends a behaviour where more than MaxMessages are under way or a list of a store is longer than"
+                        + " MaxListLength; what needs more of these, or more peers than the configuration has, is not"
+                        + " searched."));
         if (model.actors().stream().anyMatch(actor -> new TlaActor(model, actor).hasTimeouts())) {
             context.notes.add(
                     "Time does not pass: an armed timer may expire at any moment, a later one before an earlier"
@@ -106,6 +109,11 @@ public final class TlaExport {
     }
 
     private void noteWhatIsAsked() {
+        if (context.usesTime) {
+            context.notes.add(
+                    "NOW is any element of TimestampValues at each input, whatever it was before; with one element,"
+                            + " what a guard allows only after some time never happens.");
+        }
         if (!context.asked.isEmpty()) {
             context.notes.add(
                     "The host answers anything of the set Answers_..., whatever the arguments, and two questions"
@@ -178,6 +186,10 @@ public final class TlaExport {
         if (!model.properties().isEmpty()) {
             machines.forEach(machine -> definitions.add(machine.instances()));
         }
+        // An invariant holds after every step, and the start is the first.
+        List<String> started =
+                machines.stream().flatMap(machine -> machine.started().stream()).toList();
+        String once = started.isEmpty() ? "" : TlaTerm.all(started) + " =>\n  ";
         for (PropertyModel property : model.properties()) {
             TlaScope scope = new TlaScope(TlaScope.Place.PROPERTY, context.names.inner());
             TlaTerm condition = new TlaTerms(context, scope).write(property.condition());
@@ -190,12 +202,13 @@ public final class TlaExport {
                 definitions.add(head + "<>[](" + TlaTerm.all(TlaTerm.and(present, List.of(condition.value()))) + ")");
             } else if (present.isEmpty()) {
                 invariants.add(name);
-                definitions.add(head + condition.value());
+                definitions.add(head + once + condition.value());
             } else {
                 String defined = context.names.take(property.name() + "_defined");
                 invariants.addAll(List.of(defined, name));
-                definitions.add(defined + " ==\n  " + TlaTerm.all(present));
-                definitions.add(head + defined + " => " + condition.value());
+                definitions.add(defined + " ==\n  " + once + TlaTerm.all(present));
+                definitions.add(
+                        head + TlaTerm.all(TlaTerm.and(started, List.of(defined))) + " => " + condition.value());
             }
         }
         return definitions;

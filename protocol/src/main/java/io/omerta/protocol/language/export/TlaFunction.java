@@ -251,7 +251,9 @@ final class TlaFunction {
     }
 
     private String sequence(StatementModel.ForEach loop, TlaTerm over) {
-        return loop.iterable().type() instanceof Type.MapOf map ? lists.keys(map, over.value()) : over.value();
+        return loop.iterable().type() instanceof Type.MapOf map
+                ? lists.keys(map, over.value(), loop.iterable().span())
+                : over.value();
     }
 
     /** What is set in a block, loops in it included. */

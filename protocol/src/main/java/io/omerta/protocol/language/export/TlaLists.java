@@ -3,6 +3,7 @@ package io.omerta.protocol.language.export;
 import io.omerta.protocol.language.model.Builtin;
 import io.omerta.protocol.language.model.Term;
 import io.omerta.protocol.language.model.Type;
+import io.omerta.protocol.language.source.Span;
 import java.util.List;
 import java.util.Locale;
 
@@ -137,27 +138,24 @@ final class TlaLists {
         Term.Lambda inner = (Term.Lambda) outer.body();
         String folded = scope.names.take(parameterName(outer));
         String element = scope.names.take(parameterName(inner));
-        TlaTerm body = folded(outer, inner, folded, element, false);
-        if (body.nullable()) {
-            body = folded(outer, inner, folded, element, true);
-        }
-        String step = body.isTotal()
+        TlaTerm body = folded(outer, inner, folded, element);
+        String step = body.present().isEmpty()
                 ? body.value()
-                : "IF " + folded + " = Faulted THEN Faulted ELSE IF " + TlaTerm.all(body.conditions()) + " THEN "
+                : "IF " + folded + " = Faulted THEN Faulted ELSE IF " + TlaTerm.all(body.present()) + " THEN "
                         + body.value() + " ELSE Faulted";
         String fold = context.prelude.use("Fold") + "(LAMBDA " + folded + ", " + element + " : " + step + ", "
                 + start.value() + ", " + list.value() + ")";
         List<String> conditions = TlaTerm.and(list.present(), start.present());
-        if (!body.isTotal()) {
+        if (!body.present().isEmpty()) {
             context.atom(TlaContext.FAULTED);
             conditions = TlaTerm.and(conditions, List.of("(" + fold + " # Faulted)"));
         }
-        return new TlaTerm(fold, conditions, body.nullable());
+        return new TlaTerm(fold, conditions, false);
     }
 
-    private TlaTerm folded(Term.Lambda outer, Term.Lambda inner, String folded, String element, boolean nullable) {
+    private TlaTerm folded(Term.Lambda outer, Term.Lambda inner, String folded, String element) {
         TlaScope.Local before = scope.local(outer.parameter());
-        scope.set(outer.parameter(), new TlaScope.Local(folded, nullable));
+        scope.set(outer.parameter(), new TlaScope.Local(folded, false));
         scope.enterLambda();
         TlaTerm body = within(inner, new TlaScope.Local(element, false));
         scope.leaveLambda();
@@ -215,14 +213,14 @@ final class TlaLists {
         if (isNumber(key)) {
             return left + " < " + right;
         }
-        noteOrder(call);
+        noteOrder(call.span());
         String order = context.prelude.use("InSomeOrder") + "(" + keys + ")";
         return context.prelude.use("PlaceOf") + "(" + order + ", " + left + ") < PlaceOf(" + order + ", " + right + ")";
     }
 
-    private void noteOrder(Term.CallBuiltin call) {
+    private void noteOrder(Span span) {
         context.note(
-                call.span(),
+                span,
                 "the canonical order of values other than numbers is some order that TLA+ leaves open, the same"
                         + " wherever the same values are ordered.");
     }
@@ -236,7 +234,10 @@ final class TlaLists {
     }
 
     /** The keys of a map in canonical order, where TLA+ has one. */
-    String keys(Type.MapOf map, String value) {
+    String keys(Type.MapOf map, String value, Span span) {
+        if (!isNumber(map.key())) {
+            noteOrder(span);
+        }
         return context.prelude.use(isNumber(map.key()) ? "Ascending" : "InSomeOrder") + "(DOMAIN " + value + ")";
     }
 
@@ -280,10 +281,7 @@ final class TlaLists {
 
     private String ofMap(Term.CallBuiltin call, String map) {
         Type.MapOf type = (Type.MapOf) call.arguments().get(0).type();
-        if (!isNumber(type.key())) {
-            noteOrder(call);
-        }
-        String keys = keys(type, map);
+        String keys = keys(type, map, call.span());
         if (call.builtin() == Builtin.KEYS) {
             return keys;
         }

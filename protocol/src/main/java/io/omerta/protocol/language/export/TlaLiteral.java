@@ -57,12 +57,16 @@ final class TlaLiteral {
             char c = text.charAt(i);
             if (c == '"' || c == '\\') {
                 string.append('\\').append(c);
-            } else if (c >= ' ' && c <= '~') {
+            } else if (isPrintable(c)) {
                 string.append(c);
             } else {
                 string.append("\\\\u").append((int) c).append(';');
             }
         }
         return string.append('"').toString();
+    }
+
+    static boolean isPrintable(int c) {
+        return c >= ' ' && c <= '~';
     }
 }

@@ -277,6 +277,13 @@ final class TlaMachine {
         return name + " = [self \\in " + peers + " |-> [" + String.join(", ", fields) + "]]";
     }
 
+    /** That all its peers have started; nothing if they begin at rest. */
+    List<String> started() {
+        return actor.startsByItself()
+                ? List.of("(\\A self \\in " + peers + " : " + name + "[self].started)")
+                : List.of();
+    }
+
     /** The actions. */
     List<String> actions() {
         List<String> others = new ArrayList<>(context.actors.values());

@@ -1,9 +1,11 @@
 package io.omerta.protocol.language.export;
 
 import io.omerta.protocol.language.model.FieldModel;
+import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.language.model.RecordModel;
 import io.omerta.protocol.language.model.Term;
 import io.omerta.protocol.language.model.Type;
+import io.omerta.protocol.wire.Text;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +25,11 @@ final class TlaTerms {
 
     TlaTerm write(Term term) {
         if (term instanceof Term.Constant constant) {
+            if (constant.value() instanceof Text text && !text.text().chars().allMatch(TlaLiteral::isPrintable)) {
+                context.note(
+                        constant.span(),
+                        "the text is longer here, also for LENGTH: what is not printable ASCII is written as its number.");
+            }
             String value = context.countable(TlaLiteral.of(constant.value()), constant.span());
             return new TlaTerm(value, List.of(), value.equals(TlaContext.NULL));
         }
@@ -147,7 +154,16 @@ final class TlaTerms {
         TlaTerm target = write(term.target());
         RecordModel record = ((Type.RecordOf) term.target().type()).record();
         FieldModel field = record.fields().get(term.field());
-        return new TlaTerm(target.value() + "." + TlaNames.field(field.name()), target.present(), field.optional());
+        boolean added = term.field() == record.fields().size() - 1
+                && context.model.messages().stream()
+                        .anyMatch(message -> message.signed() && message.name().equals(record.name()));
+        List<String> conditions = added ? TlaTerm.and(target.present(), hasSignature(target)) : target.present();
+        return new TlaTerm(target.value() + "." + TlaNames.field(field.name()), conditions, field.optional());
+    }
+
+    /** A literal of a signed message has none. */
+    static List<String> hasSignature(TlaTerm message) {
+        return List.of("(" + TlaLiteral.string(MessageModel.SIGNATURE_FIELD) + " \\in DOMAIN " + message.value() + ")");
     }
 
     private TlaTerm element(Term.ElementOf term) {

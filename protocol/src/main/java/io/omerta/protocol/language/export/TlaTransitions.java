@@ -293,15 +293,17 @@ final class TlaTransitions {
         TlaTerm agreed = ofVote(agreement, vote, voter, scope, terms);
         String group = context.prelude.use("LargestGroup") + "(" + list(collect.votes(), scope) + ", " + counted
                 + ", LAMBDA " + vote + " : " + agreed.value() + ")";
+        String enough = "Len(" + list(collect.votes(), scope) + ") >= " + threshold.value();
         List<String> conditions = threshold.present();
         if (!agreed.isTotal()) {
             conditions = TlaTerm.and(
                     conditions,
-                    List.of("(\\A " + place + " \\in " + counted + " : LET " + vote + " == "
+                    List.of("(" + enough + " => \\A " + place + " \\in " + counted + " : LET " + vote + " == "
                             + list(collect.votes(), scope) + "[" + place + "] IN " + TlaTerm.all(agreed.conditions())
                             + ")"));
         }
-        return TlaTerm.total("(" + group + " >= " + threshold.value() + ")").after(conditions);
+        return TlaTerm.total("(" + enough + " /\\ " + group + " >= " + threshold.value() + ")")
+                .after(conditions);
     }
 
     private TlaTerm ofVote(Term term, String vote, String voter, TlaScope scope, TlaTerms terms) {

@@ -178,6 +178,94 @@ class TlaExportTest {
         assertEquals(0, answer.exit(), answer.text());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "n = REDUCE([1], 0, sum => x => FIND([x], y => y > 1))",
+                "own = { n 1 } right = SIGNED_BY(own, peer_id)",
+                "own = { n 1 } proof = own.signature"
+            })
+    void whatFaultsInTheEngineFaultsInTheModule(String actions) {
+        String protocol =
+                """
+                message VOTE from A to [A] signed ( n uint )
+                actor A (
+                    store ( n int own VOTE right bool proof signature )
+                    trigger go(x int) in [START]
+                    state START initial idle
+                    state DONE terminal
+                    START -> DONE on go ( ACTIONS )
+                )
+                invariant Undone ( ALL(A, a => a.state == A.START) )
+                """
+                        .replace("ACTIONS", actions);
+        MachineSpec machine = TransactionSpec.compile(checked(protocol)).machine("A");
+
+        TlaTools.Answer answer = check(protocol, "none", "none");
+
+        assertEquals(0, answer.exit(), answer.text());
+        assertEquals("START", step(machine, machine.initial(), "go", 0).state().name());
+    }
+
+    @Test
+    void anAgreementIsNotEvaluatedBeforeThereAreEnoughVotes() {
+        TlaTools.Answer answer = check(
+                """
+                message VOTE from A to [A] ( voter peer_id n uint )
+                actor A (
+                    store ( members list<peer_id> votes list<VOTE> )
+                    state START initial
+                    state COUNTING idle
+                    state DONE terminal
+                    START -> COUNTING auto ( members = [peer_id] SEND(peer_id, VOTE { voter peer_id, n 0 }) )
+                    COUNTING -> DONE collect VOTE from members until 2 by voter on DIV(1, message.n) into votes
+                )
+                invariant NothingIsGathered ( ALL(A, a => a.votes == null) )
+                """,
+                "none",
+                "none");
+
+        assertEquals(SAFETY_VIOLATED, answer.exit(), answer.text());
+        assertTrue(answer.text().contains("Invariant NothingIsGathered is violated."), answer.text());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void anInvariantHoldsFromTheStartAndNotBeforeIt(int least) {
+        TlaTools.Answer answer = check(
+                """
+                actor A (
+                    store ( n uint )
+                    state START initial
+                    state DONE terminal
+                    START -> DONE auto ( n = 1 )
+                )
+                invariant Enough ( ALL(A, a => a.n >= LEAST) )
+                """
+                        .replace("LEAST", Integer.toString(least)),
+                "none",
+                "none");
+
+        assertEquals(least == 1 ? 0 : SAFETY_VIOLATED, answer.exit(), answer.text());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"NOW is any element of", "is longer here", "the canonical order", "Bounded ends"})
+    void clocksTextsOrdersAndBoundsThatDifferAreTold(String told) {
+        TlaModule module = export(
+                """
+                function FIRST(counts map<string, uint>) -> string ( FOR key IN counts RETURN key RETURN "Héron" )
+                actor A (
+                    store ( since timestamp )
+                    state START initial
+                    state DONE terminal
+                    START -> DONE auto ( since = NOW() )
+                )
+                """);
+
+        assertTrue(module.notes().stream().anyMatch(note -> note.contains(told)), module.notes()::toString);
+    }
+
     @Test
     void whatDiffersFromTheTransactionIsToldInTheModuleAndBesideIt() {
         TlaModule module = export(resource("quorum.omt"));
