@@ -59,6 +59,9 @@ final class EvidenceBuiltins {
         }
 
         Value of(Node at, Frame frame, Value body, Value signer) {
+            if (!signed.hasSignature((Struct) body)) {
+                throw PartNode.unsigned((Struct) body, at);
+            }
             try {
                 return TruthNode.boxed(signed.isSignedBy((PeerId) signer, (Struct) body, frame.surroundings));
             } catch (UnanswerableException refusal) {

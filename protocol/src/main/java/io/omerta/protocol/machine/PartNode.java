@@ -15,6 +15,12 @@ abstract class PartNode extends Node {
         this.target = target;
     }
 
+    /** A literal of a signed message is shorter than its type by the signature. */
+    static EvaluationFault unsigned(Struct literal, Node at) {
+        return at.fault(
+                Fault.Kind.NULL_VALUE, "this " + literal.shape().name() + " has no signature, which only sending adds");
+    }
+
     static final class Field extends PartNode {
         private final int place;
 
@@ -35,6 +41,9 @@ abstract class PartNode extends Node {
 
         static Value of(Value record, Node at, int place) {
             if (record instanceof Struct struct) {
+                if (place >= struct.size()) {
+                    throw unsigned(struct, at);
+                }
                 return struct.get(place);
             }
             throw at.isNull();

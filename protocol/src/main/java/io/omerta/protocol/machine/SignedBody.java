@@ -35,6 +35,11 @@ public final class SignedBody {
         return unsigned;
     }
 
+    /** Whether a value of the message's type has a signature; a literal has none. */
+    boolean hasSignature(Struct body) {
+        return place < body.size();
+    }
+
     /** Puts the signature of the other fields of a payload into the last place. */
     void sign(Value[] fields, Surroundings signer) {
         fields[place] = signer.sign(signer.hash(DOMAIN, unsigned, fields));
