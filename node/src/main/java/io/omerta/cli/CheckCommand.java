@@ -24,6 +24,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -97,6 +98,12 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private CliExit check() throws JsonProcessingException {
+        if (walks < 0) {
+            throw new InvalidInputException("--walks is at least 0");
+        }
+        List<String> recorded =
+                new ArrayList<>(options.settle(spec.commandLine().getParseResult()));
+        recorded.addAll(arguments());
         Explorer explorer = explorer(options);
         Watched search = new Watched();
         Report report = search.over(
@@ -119,7 +126,7 @@ final class CheckCommand implements Callable<Integer> {
         }
         Counterexample counterexample = report.counterexample();
         if (counterexample != null && out != null) {
-            Path file = CounterexampleFile.write(out, arguments(), counterexample);
+            Path file = CounterexampleFile.write(out, recorded, counterexample);
             if (trace != null) {
                 writeTrace(out, explorer.tell(options.faults(), counterexample.moves()));
             }
@@ -171,6 +178,13 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private CliExit replay(Path file) {
+        CommandSpec explored = CommandSpec.forAnnotatedObject(new CheckOptions());
+        for (OptionSpec typed : spec.commandLine().getParseResult().matchedOptions()) {
+            if (explored.findOption(typed.longestName()) != null) {
+                throw new InvalidInputException(
+                        typed.longestName() + " has no effect on --replay, which takes the options that its file has");
+            }
+        }
         CounterexampleFile recorded = CounterexampleFile.read(file);
         CheckOptions before = recordedOptions(file, recorded);
         Counterexample again;

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 
 /** What to check: the file, who takes part, what may go wrong, and how far to look. */
 final class CheckOptions {
@@ -49,7 +50,7 @@ final class CheckOptions {
     @Option(
             names = "--lies",
             paramLabel = "N",
-            description = "Messages that liars may make up in a run (default: ${DEFAULT-VALUE}).")
+            description = "Messages that the liars of --byzantine may make up in a run (default: ${DEFAULT-VALUE}).")
     private int lies = 1;
 
     @Option(names = "--drops", paramLabel = "N", description = "Messages that the network may lose in a run.")
@@ -96,7 +97,11 @@ final class CheckOptions {
             description = "What hosts answer to a native function or builtin, or READ.key (default: a few values).")
     private Map<String, String> answers = new LinkedHashMap<>();
 
-    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Another value of a parameter of the file.")
+    @Option(
+            names = "--set",
+            paramLabel = "NAME=VALUE",
+            description =
+                    "Another value of a parameter of the file; a duration in milliseconds, whatever its unit there.")
     private Map<String, String> parameters = new LinkedHashMap<>();
 
     @Option(
@@ -134,6 +139,37 @@ final class CheckOptions {
         return !exact;
     }
 
+    /**
+     * Sees to it that all that was typed has its effect. Not for a replay: what had no effect on a
+     * search has none on its counterexample.
+     *
+     * @return arguments to record beside those that were typed
+     * @throws InvalidInputException if something can have none
+     */
+    List<String> settle(ParseResult typed) {
+        if (typed.hasMatchedOption("--lies") && lies > 0 && byzantine.isEmpty()) {
+            throw new InvalidInputException("--lies needs --byzantine, which says who may lie");
+        }
+        int files = new OmtFiles(Path.of("")).choose(List.of(file)).size();
+        if (files > 1) {
+            throw new InvalidInputException(file + ": error: this directory has " + files
+                    + " protocol files, but one is checked at a time; give one of them");
+        }
+        if (!typed.hasMatchedOption("--witnesses")) {
+            return List.of();
+        }
+        if (instances.getOrDefault(WITNESS, witnesses) != witnesses) {
+            throw new InvalidInputException("--witnesses " + witnesses + " and --instances " + WITNESS + "="
+                    + instances.get(WITNESS) + " differ; give one of them");
+        }
+        if (witnesses > 0) {
+            return List.of();
+        }
+        // In the file of a counterexample, no witnesses are none only by --instances.
+        instances.put(WITNESS, witnesses);
+        return List.of("--instances=" + WITNESS + "=" + witnesses);
+    }
+
     /** Bounds of a search. */
     Bounds bounds() {
         if (states < 1 || depth < 1) {
@@ -144,7 +180,7 @@ final class CheckOptions {
 
     /** Moves of a random run. */
     int walkDepth() {
-        return Math.min(depth, WALK_DEPTH);
+        return depth == Integer.MAX_VALUE ? WALK_DEPTH : depth;
     }
 
     Faults faults() {

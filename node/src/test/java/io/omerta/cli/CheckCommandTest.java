@@ -189,6 +189,107 @@ class CheckCommandTest {
     }
 
     @Test
+    void anOptionThatWouldHaveNoEffectIsRefused() {
+        String file = file(SmallProtocol.CLEAN);
+
+        assertRefused("--lies needs --byzantine, which says who may lie", file, "--lies", "2");
+        assertRefused(
+                "--witnesses 3 and --instances Witness=2 differ; give one of them",
+                file,
+                "--witnesses=3",
+                "--instances=Witness=2");
+        assertRefused("--walks is at least 0", file, "--walks=-1");
+        assertEquals(0, check(file, "--lies", "0"));
+    }
+
+    @Test
+    void noWitnessesAreNone() {
+        String file = file(
+                """
+                actor Host ( state DONE initial terminal )
+                actor Witness ( state DONE initial terminal )
+                invariant Witnessed ( LENGTH(Witness) > 0 )
+                """);
+
+        assertEquals(0, check(file));
+        assertEquals(1, check(file, "--witnesses", "0"), transcript.out());
+    }
+
+    @Test
+    void aDirectoryOfSeveralFilesIsNotJudgedByItsFirst() {
+        file(SmallProtocol.CLEAN);
+        assertEquals(0, check(folder.toString()));
+        SmallProtocol.write(folder, "second.omt", FORGETFUL);
+
+        assertEquals(3, check(folder.toString()));
+
+        assertTrue(transcript.err().contains("has 2 protocol files, but one is checked at a time"), transcript.err());
+    }
+
+    @Test
+    void aRandomRunIsAsLongAsTheDepthThatIsGiven() throws JsonProcessingException {
+        String file = file(
+                """
+                parameters ( BEAT = 1 seconds )
+                actor Clock (
+                    store ( beats uint )
+                    state START initial
+                    state TICKING idle
+                    START -> TICKING auto ( beats = 0 )
+                    TICKING -> TICKING on timeout(BEAT) ( beats = beats + 1 )
+                )
+                invariant Young ( ALL(Clock, c => c.beats < 1200) )
+                """);
+
+        assertEquals(2, check(file, "--states", "1", "--walks", "1"), transcript.out());
+        assertEquals(2, check(file, "--states", "1", "--walks", "1", "--depth", "1100", "--json"));
+
+        assertTrue(JsonMapper.builder()
+                        .build()
+                        .readTree(transcript.out())
+                        .get("transitions")
+                        .asInt()
+                >= 1100);
+    }
+
+    @Test
+    void aReplayTakesNoOptionsButThoseOfItsFile() {
+        assertRefused(
+                "--set has no effect on --replay, which takes the options that its file has",
+                "--replay",
+                "counterexample.txt",
+                "--set",
+                "PATIENCE=1");
+    }
+
+    @Test
+    void aCounterexampleIsReplayedThoughSomeOfItsOptionsHadNoEffect() throws IOException {
+        assertEquals(1, check(file(FORGETFUL), "--out", folder.toString()));
+        Path written = folder.resolve("counterexample.txt");
+        Files.writeString(written, Files.readString(written) + "argument --lies=2\nargument --witnesses=0\n");
+
+        assertEquals(1, check("--replay", written.toString()), transcript.err());
+    }
+
+    @Test
+    void aSignatureThatNobodyHasMadeIsAFault() {
+        String file = file(
+                """
+                message VOTE from Voter to [Voter] signed ( n uint )
+                actor Voter (
+                    store ( own VOTE right bool )
+                    state START initial
+                    state DONE terminal
+                    START -> DONE auto ( own = { n 1 } right = SIGNED_BY(own, peer_id) )
+                )
+                """);
+
+        assertEquals(1, check(file), transcript.err());
+
+        assertTrue(transcript.out().contains("this VOTE has no signature"), transcript.out());
+    }
+
+    @Test
     void aFileWithErrorsIsRefusedWithTheFirst() {
         String file = file(SmallProtocol.BROKEN);
         assertEquals(3, check(file));
