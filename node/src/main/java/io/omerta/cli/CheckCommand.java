@@ -131,6 +131,9 @@ final class CheckCommand implements Callable<Integer> {
                 writeTrace(out, explorer.tell(options.faults(), counterexample.moves()));
             }
             terminal.err().println("replay with: omerta check --replay " + file);
+        } else if (out != null && Files.exists(out.resolve(CounterexampleFile.NAME))) {
+            terminal.err()
+                    .println(out.resolve(CounterexampleFile.NAME) + " is of an earlier check; this one has found none");
         }
         return search.isInterrupted() && counterexample == null ? CliExit.INTERRUPTED : exit(report.verdict());
     }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CheckCommandTest {
     /** The host goes where it has heard something, but has not kept it. */
@@ -71,6 +73,44 @@ class CheckCommandTest {
         assertTrue(transcript.out().contains("not checked  eventually Up: "), transcript.out());
         assertEquals(1, check(file, "--timers", "TICKS"));
         assertTrue(transcript.out().contains("violated     eventually Up"), transcript.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "SEND(peer_id, RESULT { votes [own] }) | 1",
+                "APPEND(chain, COUNT_MADE { votes [own] }) | 1",
+                "SEND(peer_id, RESULT { votes [] }) SEND(peer_id, VOTE { n 1 }) | 0"
+            })
+    void aVoteThatWasNeverSignedCannotBePassedOn(String action, int exit) {
+        String file = file(
+                """
+                transaction 92 "Votes" "A voter tells its own vote."
+                message VOTE from Voter to [Voter] signed ( n uint )
+                message RESULT from Voter to [Voter] ( votes list<VOTE> )
+                block COUNT_MADE by [Voter] ( votes list<VOTE> )
+                actor Voter (
+                    store ( own VOTE )
+                    trigger go() in [START]
+                    state START initial idle
+                    state DONE terminal
+                    START -> DONE on go ( own = { n 1 } ACTION )
+                )
+                """
+                        .replace("ACTION", action));
+
+        assertEquals(exit, check(file), transcript.out() + transcript.err());
+        assertEquals(exit == 1, transcript.out().contains("holds a VOTE without a signature"), transcript.out());
+    }
+
+    @Test
+    void theCounterexampleOfAnEarlierCheckIsSaidToBeThat() {
+        String out = folder.resolve("out").toString();
+        assertEquals(1, check(file(FORGETFUL), "--out", out));
+
+        assertEquals(0, check(file(SmallProtocol.CLEAN), "--out", out));
+        assertTrue(transcript.err().contains("counterexample.txt is of an earlier check"), transcript.err());
     }
 
     @Test

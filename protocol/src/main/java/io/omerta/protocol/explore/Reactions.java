@@ -42,6 +42,7 @@ final class Reactions {
     private final SymbolicTerms terms;
     private final HostAnswers host;
     private final ActorGraphs graphs;
+    private final UnsignedLiterals literals;
     private final Map<ActorKey, ActorState> actors = new LinkedHashMap<>();
     private final Map<LetterKey, Letter> letters = new LinkedHashMap<>();
     private final Map<String, Integer> kinds = new LinkedHashMap<>();
@@ -71,6 +72,7 @@ final class Reactions {
         this.terms = terms;
         this.host = host;
         this.graphs = graphs;
+        this.literals = new UnsignedLiterals(messages);
         messages.forEach(message -> kinds.put(message.name(), kinds.size()));
     }
 
@@ -258,7 +260,12 @@ final class Reactions {
         @Nullable Fault fault = null;
         @Nullable String notAwaited = null;
         for (MachineEffect effect : outcome.effects()) {
-            if (effect instanceof MachineEffect.Send send) {
+            if (effect instanceof MachineEffect.Append append) {
+                fault = fault == null
+                        ? literals.in(append.body(), append.block().body())
+                        : fault;
+            } else if (effect instanceof MachineEffect.Send send) {
+                fault = fault == null ? literals.in(send.body(), send.message().body()) : fault;
                 Member to = session.member(send.to());
                 if (to != null && send.message().isFor(to.role())) {
                     sent.add(letter(actor.member, to, send.message(), send.body()));
