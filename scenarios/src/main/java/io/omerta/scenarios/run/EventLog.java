@@ -75,7 +75,7 @@ public final class EventLog {
                     .append(counter)
                     .append(",\"target\":")
                     .append(target);
-            addNodes(line, nodes, source, target);
+            addNodes(line, nodes, source, kernel.eventTypeName(type).equals(EventKernel.CONTROL_TYPE) ? -1 : target);
             line.append(",\"payload\":[")
                     .append(a)
                     .append(',')

@@ -114,6 +114,22 @@ class EventExportTest {
     }
 
     @Test
+    void whatTheRunDoesItselfHappensToNoNode() throws IOException {
+        export(
+                Runs.scenario(Runs.GOSSIP, "faults=[{type: crash, at: 1 s, nodes: [node_3]}]"),
+                new CancellationToken(),
+                -1);
+
+        assertEquals(
+                List.of(true),
+                lines().stream()
+                        .filter(line -> line.path("type").asText().equals("control"))
+                        .map(line -> line.path("target_node").isNull())
+                        .distinct()
+                        .toList());
+    }
+
+    @Test
     void aReplicationThatDidNotFinishIsLeftOut() throws IOException {
         CancellationToken token = new CancellationToken();
         RunOutcome outcome = export(Runs.scenario(Runs.GOSSIP, "replications=3"), token, 1);

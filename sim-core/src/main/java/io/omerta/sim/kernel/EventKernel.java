@@ -10,6 +10,9 @@ public interface EventKernel {
     /** The source of control events: faults, probes, the end of a run. It comes before every entity at equal times. */
     int CONTROL = 0;
 
+    /** Name of the type of the events of {@link #scheduleControl}, which have no target. */
+    String CONTROL_TYPE = "control";
+
     /** The latest time that can be scheduled: about 146 years. */
     long MAX_TIME_NANOS = Long.MAX_VALUE / 2;
 

@@ -32,7 +32,7 @@ public final class PrimitiveKernel implements EventKernel {
             case HEAP -> new FourAryHeap(cells, 1024);
             case WHEEL -> new BucketWheel(cells, 1024);
         };
-        this.controlType = eventType("control", (target, source, a, b, c, body) -> {
+        this.controlType = eventType(CONTROL_TYPE, (target, source, a, b, c, body) -> {
             if (body instanceof ControlEvent control) {
                 control.action().run();
             }
