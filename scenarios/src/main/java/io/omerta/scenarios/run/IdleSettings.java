@@ -15,6 +15,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What a scenario sets and its run cannot use. Variants may share such keys with others that use them, so they are not refused; but what
@@ -42,9 +43,22 @@ public final class IdleSettings {
             addFaults(scenario, mesh, idle);
             if (mesh.workload() instanceof SessionsSpec spec) {
                 IdleSessionKeys.add(scenario, spec, idle);
+            } else if (mesh.workload() instanceof PaymentsSpec payments) {
+                addLateMoves(payments, idle);
             }
         }
         return idle;
+    }
+
+    private static void addLateMoves(PaymentsSpec spec, List<String> idle) {
+        long late = spec.attack().moves().stream()
+                .filter(move -> move.atSeconds() >= spec.auditSeconds())
+                .count();
+        if (late > 0) {
+            idle.add(late + " of workload.attack.moves " + (late == 1 ? "comes" : "come")
+                    + " too late: the books are audited after " + TimeUnit.SECONDS.toDays(spec.auditSeconds())
+                    + " d; raise workload.days");
+        }
     }
 
     private static void addFaults(Scenario scenario, Subject.Mesh mesh, List<String> idle) {

@@ -72,6 +72,20 @@ class IdleSettingsTest {
         assertNotEquals(trace(run(3 - version)), trace(used));
     }
 
+    @ParameterizedTest
+    @CsvSource({"4 d, 0", "6 d, 1"})
+    void aMoveAfterTheAudit(String at, int warnings) {
+        List<String> idle = IdleSettings.of(Runs.scenario(
+                SESSIONS,
+                "workload={type: payments, days: 1, attack: {moves: [{type: lock, lock: one, at: " + at
+                        + ", by: thief, to: [mule], amount: 1 cr}]}}"));
+
+        assertEquals(
+                warnings,
+                idle.stream().filter(each -> each.contains("comes too late")).count(),
+                idle::toString);
+    }
+
     @Test
     void aLockWithTooFewMeters() {
         RunResult none = run(2, "workload.metered.away={meters: {count: 3}, limit: 1 cr}");

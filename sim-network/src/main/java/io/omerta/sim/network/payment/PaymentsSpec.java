@@ -7,6 +7,7 @@ import io.omerta.sim.study.ReplicationModel;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Peers that pay each other, and somebody who attacks them.
@@ -30,6 +31,9 @@ public record PaymentsSpec(
         boolean judgedOnArrival,
         Set<MoneyRule> without)
         implements ModelledWorkload {
+    /** After the last day on which something begins, until everything counts that ever will. */
+    private static final long SETTLING_DAYS = 4;
+
     public PaymentsSpec {
         without = without.isEmpty() ? Collections.emptySet() : Collections.unmodifiableSet(EnumSet.copyOf(without));
     }
@@ -44,6 +48,11 @@ public record PaymentsSpec(
             long stampMicros,
             Set<MoneyRule> without) {
         this(days, peers, news, purchases, attack, stampMicros, false, without);
+    }
+
+    /** When the books are audited, and the run ends. */
+    public long auditSeconds() {
+        return TimeUnit.DAYS.toSeconds(days + SETTLING_DAYS);
     }
 
     @Override

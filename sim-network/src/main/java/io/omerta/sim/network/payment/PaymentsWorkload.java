@@ -36,9 +36,6 @@ public final class PaymentsWorkload implements ReplicationModel {
 
     private static final long DAY = AwakeTimes.DAY;
 
-    /** After the last day on which something begins, until everything counts that ever will. */
-    private static final long SETTLING_DAYS = 4;
-
     /** How often who has slept asks. Nodes do so more often, which would make long runs slow. */
     private static final long INQUIRY_SECONDS = AwakeTimes.HOUR;
 
@@ -95,7 +92,7 @@ public final class PaymentsWorkload implements ReplicationModel {
         this.kernel = kernel;
         List<String> ids = IntStream.range(0, nodes.nodes()).mapToObj(nodes::id).toList();
         this.names = new Names(ids, streams.stream("payments.names"));
-        this.endSeconds = (spec.days() + SETTLING_DAYS) * DAY;
+        this.endSeconds = spec.auditSeconds();
         this.awake = new AwakeTimes(spec.peers().naps(), ids.size(), endSeconds - 2 * DAY, streams);
         this.society = new Society(spec, ids.size(), names, awake, streams);
         this.news = new NewsTimes(spec.news(), awake, ids.size(), streams.stream("payments.news"));
