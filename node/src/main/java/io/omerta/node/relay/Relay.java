@@ -27,7 +27,11 @@ public final class Relay {
     public record Closed(Route route, Refusal reason) {}
 
     private static final class Account {
-        private final long until;
+        private long until;
+
+        /** When the bytes of a renewal begin: at the end of what was renewed. */
+        private long refillAt = Long.MAX_VALUE;
+
         private long bytesLeft;
         private double credit;
         private long creditAt;
@@ -39,6 +43,19 @@ public final class Relay {
             this.bytesLeft = limits.bytesPerReservation();
             this.credit = limits.bytesPerSecond();
             this.creditAt = now;
+        }
+
+        void renew(RelayLimits limits) {
+            refillAt = until;
+            until += limits.reservation().toNanos();
+        }
+
+        long bytesLeft(RelayLimits limits, long now) {
+            if (now >= refillAt) {
+                refillAt = Long.MAX_VALUE;
+                bytesLeft = limits.bytesPerReservation();
+            }
+            return bytesLeft;
         }
 
         boolean hasCredit(int bytes, long bytesPerSecond, long now) {
@@ -73,8 +90,8 @@ public final class Relay {
     }
 
     /**
-     * Takes a peer on, or gives the reason why not. A reservation can be renewed in its last quarter; before that it stays as
-     * it is, with what was used of it.
+     * Takes a peer on, or gives the reason why not. A reservation that is not used up can be renewed in its last quarter; the
+     * next one begins when it ends.
      */
     public @Nullable Refusal reserve(PeerId peer, long now) {
         if (!limits.enabled()) {
@@ -84,11 +101,17 @@ public final class Relay {
         if (known == null && accounts.size() >= limits.peersMax()) {
             return Refusal.FULL;
         }
-        if (known == null || known.until - now < limits.reservation().toNanos() / 4) {
+        if (known == null || known.until <= now) {
             accounts.put(peer, new Account(limits, known == null ? 0 : known.routes, now));
             return null;
         }
-        return known.bytesLeft > 0 ? null : Refusal.QUOTA;
+        if (known.bytesLeft(limits, now) <= 0) {
+            return Refusal.QUOTA;
+        }
+        if (known.until - now < limits.reservation().toNanos() / 4) {
+            known.renew(limits);
+        }
+        return null;
     }
 
     /** How long a peer's reservation holds, 0 if it has none. */
@@ -107,7 +130,7 @@ public final class Relay {
         if (own == null || other == null || own.until <= now || other.until <= now || asker.equals(wanted)) {
             return Refusal.NOT_RESERVED;
         }
-        if (own.bytesLeft <= 0 || other.bytesLeft <= 0) {
+        if (own.bytesLeft(limits, now) <= 0 || other.bytesLeft(limits, now) <= 0) {
             return Refusal.QUOTA;
         }
         boolean room = own.routes < limits.routesPerPeer() && other.routes < limits.routesPerPeer();
@@ -159,7 +182,7 @@ public final class Relay {
         Account second = accounts.get(route.second);
         if (first == null
                 || second == null
-                || Math.min(first.bytesLeft, second.bytesLeft) <= 0
+                || Math.min(first.bytesLeft(limits, now), second.bytesLeft(limits, now)) <= 0
                 || !first.hasCredit(length, limits.bytesPerSecond(), now)
                 || !second.hasCredit(length, limits.bytesPerSecond(), now)) {
             dropped++;
@@ -189,8 +212,8 @@ public final class Relay {
 
     public RelayStatus status(long now) {
         List<RelayStatus.Client> clients = new ArrayList<>();
-        accounts.forEach((peer, account) ->
-                clients.add(new RelayStatus.Client(peer, account.routes, account.bytesLeft, account.until - now)));
+        accounts.forEach((peer, account) -> clients.add(
+                new RelayStatus.Client(peer, account.routes, account.bytesLeft(limits, now), account.until - now)));
         return new RelayStatus(limits, clients, routes.size(), bytes, dropped);
     }
 }

@@ -95,4 +95,26 @@ class RelayTest {
     void aRelayThatIsOffTakesNobody() {
         assertEquals(Refusal.OFF, new Relay(RelayLimits.OFF).reserve(ANN, 0));
     }
+
+    @Test
+    void whoRenewsEarlyIsCarriedNoMoreForThat() {
+        Relay.Route route = join();
+        for (long now = 0; now < 6_000 * SECOND; now += SECOND) {
+            relay.reserve(ANN, now);
+            relay.reserve(BEN, now);
+            boolean unused = relay.admits(route, 500, now);
+        }
+        assertEquals(10 * 2500, relay.status(0).bytes());
+    }
+
+    @Test
+    void theBytesOfARenewedReservationBeginWhenTheOneBeforeEnds() {
+        Relay.Route route = join();
+        assertTrue(relay.admits(route, 1000, 0));
+        assertNull(relay.reserve(ANN, 500 * SECOND));
+        assertNull(relay.reserve(BEN, 500 * SECOND));
+        assertEquals(1500, relay.status(599 * SECOND).clients().get(0).bytesLeft());
+        assertEquals(2500, relay.status(600 * SECOND).clients().get(0).bytesLeft());
+        assertEquals(600 * SECOND, relay.nanosLeft(ANN, 600 * SECOND));
+    }
 }
