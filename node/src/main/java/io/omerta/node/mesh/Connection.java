@@ -37,7 +37,7 @@ final class Connection {
 
     private final MeshContext context;
     private final MessageHandler handler;
-    private final Outbox outbox = new Outbox();
+    private final Outbox outbox;
     private final Inbox inbox = new Inbox(MessageKind.ENCODED_BYTES_MAX);
     private final Reachability reachability;
     private final Attempts attempts;
@@ -55,11 +55,21 @@ final class Connection {
     /** When an earlier life of the peer was first heard of during the present one; 0 if it was not. */
     private long earlierSpokeAt;
 
-    /** @param now from when on the peer is looked for */
-    Connection(MeshContext context, MessageHandler handler, Traversal traversal, PeerId peer, long now) {
+    /**
+     * @param firstMessage number of the first message to the peer
+     * @param now from when on the peer is looked for
+     */
+    Connection(
+            MeshContext context,
+            MessageHandler handler,
+            Traversal traversal,
+            PeerId peer,
+            long firstMessage,
+            long now) {
         this.context = context;
         this.handler = handler;
         this.peer = peer;
+        this.outbox = new Outbox(firstMessage);
         this.reachability = new Reachability(context);
         this.handshakes = new TokenBucket(HANDSHAKES_PER_SECOND, now);
         this.announcements = new TokenBucket(ANNOUNCEMENTS_PER_SECOND, now);
@@ -109,6 +119,11 @@ final class Connection {
     @Nullable
     InetSocketAddress path() {
         return path.address();
+    }
+
+    /** Above the numbers of all messages to the peer. */
+    long nextMessage() {
+        return outbox.nextNumber();
     }
 
     /** When the peer was last heard of. */

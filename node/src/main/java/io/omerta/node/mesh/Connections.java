@@ -19,6 +19,7 @@ final class Connections {
     private final Function<PeerId, @Nullable Announcement> announcement;
     private final Map<PeerId, Connection> byPeer = new LinkedHashMap<>();
     private final Map<InetSocketAddress, Connection> byPath = new HashMap<>();
+    private long firstMessage;
 
     /**
      * @param begin begins to look for a peer
@@ -50,6 +51,14 @@ final class Connections {
         return byPeer.get(peer);
     }
 
+    /**
+     * The number with which the messages of a new connection begin. Its peer may be one that had to make room: that still knows
+     * the numbers of before, and would take new messages with them for repetitions.
+     */
+    long firstMessage() {
+        return firstMessage;
+    }
+
     /** Whose path an address is. */
     @Nullable
     Connection at(InetSocketAddress address) {
@@ -78,6 +87,7 @@ final class Connections {
             if (silent == null) {
                 return null;
             }
+            firstMessage = Math.max(firstMessage, silent.nextMessage());
             silent.close(false);
             byPeer.remove(silent.peer);
             byPath.values().remove(silent);

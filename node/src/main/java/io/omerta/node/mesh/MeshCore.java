@@ -47,7 +47,7 @@ public final class MeshCore {
     }
 
     private Connection begin(PeerId peer) {
-        return new Connection(context, delivery, traversal, peer, agenda.now());
+        return new Connection(context, delivery, traversal, peer, connections.firstMessage(), agenda.now());
     }
 
     private @Nullable Announcement announcement(PeerId peer) {

@@ -54,10 +54,13 @@ final class SessionPair {
         current = session;
     }
 
-    /** Ends the sessions when the current one is too old for anything. */
+    /** Ends the sessions that are too old for anything. */
     void expire(long now) {
         if (current != null && now - current.createdAt > LIFETIME) {
             release();
+        } else if (previous != null && now - previous.createdAt > LIFETIME) {
+            context.release(previous.localIndex);
+            previous = null;
         }
     }
 

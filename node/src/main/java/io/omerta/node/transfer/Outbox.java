@@ -88,6 +88,21 @@ public final class Outbox {
     private int extra;
     private long timerFrom;
 
+    /** Numbers its messages from 0. */
+    public Outbox() {
+        this(0);
+    }
+
+    /** @param firstNumber above that of every message which the peer may remember */
+    public Outbox(long firstNumber) {
+        this.nextNumber = firstNumber;
+    }
+
+    /** Above the numbers of all messages so far. */
+    public long nextNumber() {
+        return nextNumber;
+    }
+
     /**
      * Queues a message.
      *
@@ -320,6 +335,9 @@ public final class Outbox {
     private void expire(long now) {
         for (Message oldest = first(); oldest != null && oldest.expiry < now; oldest = first()) {
             drop(oldest);
+        }
+        while (!waiting.isEmpty() && waiting.getFirst().expiry < now) {
+            queuedBytes -= waiting.removeFirst().content.length;
         }
     }
 

@@ -297,4 +297,65 @@ class MeshCoreTest {
         assertEquals(hashes[0], hashes[1]);
         assertNotEquals(hashes[0], hashes[2]);
     }
+
+    @Test
+    void aPeerThatHadToMakeRoomGetsWhatIsSentWhenItIsBack() {
+        MeshSettings two = new MeshSettings(List.of(), 0, 2, 16, 60, 30, 1452);
+        SimulatedNode a = SimulatedNode.at(network, 1, SimulatedNode.NETWORK, two);
+        SimulatedNode b = SimulatedNode.at(network, 2);
+        connect(b, a);
+        for (int i = 0; i < 10; i++) {
+            assertTrue(a.send(b, numbered(i, 4)));
+        }
+        network.runFor(5 * SECOND);
+        network.plug(b.address, false);
+        network.runFor(70 * SECOND);
+        SimulatedNode c = SimulatedNode.at(network, 3);
+        connect(c, a);
+        connect(SimulatedNode.at(network, 4), a);
+        network.plug(c.address, false);
+        network.runFor(70 * SECOND);
+        network.plug(b.address, true);
+        network.runUntil(() -> a.reaches(b) && b.reaches(a), 120 * SECOND);
+        for (int i = 10; i < 20; i++) {
+            assertTrue(a.send(b, numbered(i, 4)));
+        }
+        network.runFor(10 * SECOND);
+        assertEquals(upTo(20), numbers(b));
+    }
+
+    @Test
+    void messagesThatWereGivenUpLeaveRoomWhileThePeerIsAway() {
+        SimulatedNode a = SimulatedNode.at(network, 1);
+        SimulatedNode b = SimulatedNode.at(network, 2);
+        connect(a, b);
+        network.plug(b.address, false);
+        network.runFor(200 * SECOND);
+        for (int i = 0; i < 7; i++) {
+            assertTrue(a.send(b, numbered(-1, MeshCore.messageBytesMax())));
+        }
+        network.runFor(70 * SECOND);
+        assertTrue(a.send(b, numbered(0, MeshCore.messageBytesMax())));
+        network.plug(b.address, true);
+        a.core.networkChanged(network.now());
+        network.runFor(20 * SECOND);
+        assertEquals(upTo(1), numbers(b));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"170, 1", "185, 0"})
+    void theSessionBeforeThePresentOneOpensNothingAfterThreeMinutes(long lateSeconds, int taken) {
+        SimulatedNode a = SimulatedNode.at(network, 1);
+        SimulatedNode b = SimulatedNode.at(network, 2);
+        connect(a, b);
+        network.capture(true);
+        network.swallow(datagram -> true);
+        assertTrue(a.core.sendBulk(network.now(), b.id(), 1, ByteBuffer.allocate(4)));
+        SimulatedNetwork.Captured late = network.captured().get(0);
+        network.swallow(datagram -> false);
+        network.runFor(lateSeconds * SECOND);
+        network.inject(late.from(), late.to(), late.content());
+        network.runFor(SECOND);
+        assertEquals(taken, b.bulk.size());
+    }
 }
