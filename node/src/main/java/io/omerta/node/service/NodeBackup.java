@@ -85,7 +85,8 @@ public final class NodeBackup {
     private static byte[] journal(NodeFolder folder, char @Nullable [] passphrase) throws IOException {
         Identity identity = folder.identity(passphrase, new SecureRandom());
         LivePeer.Self self = RunningNode.self(folder, identity, NodeConfig.read(folder.config()));
-        List<byte[]> entries = Files.exists(folder.journal()) ? FileJournal.read(folder.journal()) : List.of();
+        List<byte[]> entries =
+                Files.exists(folder.journal()) ? FileJournal.read(folder.journal(), folder.synced()) : List.of();
         Path copy = Files.createTempFile("omerta-journal-", "");
         try (FileJournal journal = FileJournal.open(copy)) {
             journal.replace(self.restored(HostClock.system().wallNanos(), entries));

@@ -63,7 +63,7 @@ public final class NodeExamination {
                         folder.identity(passphrase, new SecureRandom()).signer())));
         boolean hasJournal = isGood("journal", () -> {
             if (Files.exists(folder.journal())) {
-                FileJournal.read(folder.journal());
+                FileJournal.read(folder.journal(), folder.synced());
             }
         });
         isGood("disk", () -> requireRoom(folder));
@@ -74,7 +74,9 @@ public final class NodeExamination {
             NodeConfig config = NodeConfig.read(folder.config());
             isGood("clock", () -> {
                 Identity identity = folder.identity(passphrase, new SecureRandom());
-                List<byte[]> journal = Files.exists(folder.journal()) ? FileJournal.read(folder.journal()) : List.of();
+                List<byte[]> journal = Files.exists(folder.journal())
+                        ? FileJournal.read(folder.journal(), folder.synced())
+                        : List.of();
                 RunningNode.requireSaneClock(
                         System.currentTimeMillis(),
                         RunningNode.self(folder, identity, config).lastWrittenMillis(journal));

@@ -73,9 +73,19 @@ public final class FileJournal implements Journal, Closeable {
      * @throws JournalException if it is damaged, of something else, or cannot be read
      */
     public static List<byte[]> read(Path file) {
+        return entries(file, null);
+    }
+
+    /** The same as {@link #open(Path, Path)} would find it: without what a power failure has torn. */
+    public static List<byte[]> read(Path file, Path mark) {
+        return entries(file, mark);
+    }
+
+    private static List<byte[]> entries(Path file, @Nullable Path mark) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            JournalScan scan = JournalScan.of(content(channel));
-            if (scan.damage() != null) {
+            ByteBuffer content = content(channel);
+            JournalScan scan = JournalScan.of(content);
+            if (scan.damage() != null && (mark == null || !scan.isTorn(content, SyncedMark.read(mark)))) {
                 throw JournalException.damaged(
                         file, scan.goodBytes(), scan.entries().size(), scan.damage());
             }
@@ -138,9 +148,7 @@ public final class FileJournal implements Journal, Closeable {
         ByteBuffer content = content(channel);
         JournalScan scan = JournalScan.of(content);
         long synced = mark == null ? 0 : mark.read();
-        boolean isTorn = scan.damage() != null
-                && scan.hasGap(content)
-                && (synced <= scan.goodBytes() || synced > content.limit());
+        boolean isTorn = scan.isTorn(content, synced);
         doubtful = synced > scan.goodBytes() || (isTorn && synced == 0);
         if (scan.damage() != null && !isTorn) {
             if (!recovering) {

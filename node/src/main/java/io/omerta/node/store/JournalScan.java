@@ -63,11 +63,16 @@ record JournalScan(
         return new JournalScan(List.of(), 0, JournalFormat.seed(JournalFormat.mark()), damage, false);
     }
 
+    /** Whether the damage is that of a power failure, behind what is known to be synced. */
+    boolean isTorn(ByteBuffer file, long syncedBytes) {
+        return damage != null && hasGap(file) && (syncedBytes <= goodBytes || syncedBytes > file.limit());
+    }
+
     /**
      * Whether a part of the file behind the last intact entry was never written: a system that loses its power while a file grows
      * leaves zeros there, in whole sectors.
      */
-    boolean hasGap(ByteBuffer file) {
+    private boolean hasGap(ByteBuffer file) {
         for (int sector = (int) goodBytes / SECTOR_BYTES; sector * SECTOR_BYTES < file.limit(); sector++) {
             int from = Math.max((int) goodBytes, sector * SECTOR_BYTES);
             int to = Math.min(file.limit(), (sector + 1) * SECTOR_BYTES);

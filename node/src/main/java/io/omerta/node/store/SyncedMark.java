@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -21,6 +22,19 @@ final class SyncedMark implements Closeable {
 
     /** 0 if nothing is known. */
     long read() throws IOException {
+        return read(channel);
+    }
+
+    /** The same without making or changing the file. */
+    static long read(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            return read(channel);
+        } catch (NoSuchFileException none) {
+            return 0;
+        }
+    }
+
+    private static long read(FileChannel channel) throws IOException {
         ByteBuffer length = ByteBuffer.allocate(Long.BYTES);
         return channel.read(length, 0) == Long.BYTES ? length.flip().getLong() : 0;
     }

@@ -1,11 +1,14 @@
 package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.service.NodeExamination.Finding;
+import io.omerta.node.store.FileJournal;
+import io.omerta.node.store.JournalException;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
@@ -13,7 +16,9 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,5 +81,47 @@ class NodeExaminationTest {
                 NetworkTerms.usual());
         Files.writeString(ahead.config(), config);
         assertTrouble("clock", "set the clock", ahead);
+    }
+
+    /** A node that lost its power while its journal grew: of three sectors only the last one was written. */
+    private NodeFolder torn() throws Exception {
+        NodeFolder folder = TestNodes.made(temporary.resolve("node"), "0");
+        TestNodes.start(folder).close();
+        byte[] end = new byte[1_536];
+        Arrays.fill(end, 1_024, end.length, (byte) 1);
+        Files.write(folder.journal(), end, StandardOpenOption.APPEND);
+        return folder;
+    }
+
+    @Test
+    void aJournalThatAPowerFailureHasTornIsNoTrouble() throws Exception {
+        NodeFolder folder = torn();
+        long bytes = Files.size(folder.journal());
+        assertEquals(
+                List.of(),
+                NodeExamination.of(folder, null).stream()
+                        .filter(finding -> !finding.problem().isEmpty())
+                        .toList());
+        assertEquals(bytes, Files.size(folder.journal()));
+        TestNodes.start(folder).close();
+    }
+
+    @Test
+    void aNodeWithSuchAJournalHasABackup() throws Exception {
+        assertTrue(NodeBackup.write(torn(), temporary.resolve("backup"), null, null) > 0);
+    }
+
+    @Test
+    void aGapInWhatWasSyncedIsTrouble() throws Exception {
+        NodeFolder folder = TestNodes.made(temporary.resolve("node"), "0");
+        try (FileJournal journal = FileJournal.open(folder.journal(), folder.synced())) {
+            journal.append(new byte[2_000]);
+            journal.sync();
+        }
+        byte[] damaged = Files.readAllBytes(folder.journal());
+        Arrays.fill(damaged, 8, 512, (byte) 0);
+        Files.write(folder.journal(), damaged);
+        assertTrouble("journal", "damaged at byte 8", folder);
+        assertThrows(JournalException.class, () -> FileJournal.open(folder.journal(), folder.synced()));
     }
 }
