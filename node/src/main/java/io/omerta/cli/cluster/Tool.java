@@ -28,23 +28,32 @@ final class Tool {
      * @throws InvalidInputException if it is not there, or does not end
      */
     static Answer run(List<String> command, String absent) {
+        return run(command, absent, PATIENCE_SECONDS);
+    }
+
+    static Answer run(List<String> command, String absent, long patienceSeconds) {
         try {
-            // To a file: a program that writes much to both would wait for a reader of the other.
-            Path err = Files.createTempFile("omerta-", ".err");
+            // To files: whoever reads a pipe waits for as long as the program keeps it open.
+            Path out = Files.createTempFile("omerta-", ".out");
             try {
-                Process process =
-                        new ProcessBuilder(command).redirectError(err.toFile()).start();
-                process.getOutputStream().close();
-                String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                    process.destroyForcibly();
-                    throw new InvalidInputException(
-                            command.get(0) + " gave no answer within " + PATIENCE_SECONDS + " s");
+                Path err = Files.createTempFile("omerta-", ".err");
+                try {
+                    Process process = new ProcessBuilder(command)
+                            .redirectOutput(out.toFile())
+                            .redirectError(err.toFile())
+                            .start();
+                    process.getOutputStream().close();
+                    if (!process.waitFor(patienceSeconds, TimeUnit.SECONDS)) {
+                        process.destroyForcibly();
+                        throw new InvalidInputException(
+                                command.get(0) + " gave no answer within " + patienceSeconds + " s");
+                    }
+                    return new Answer(process.exitValue(), text(out), text(err));
+                } finally {
+                    Files.delete(err);
                 }
-                return new Answer(
-                        process.exitValue(), out.strip(), Files.readString(err).strip());
             } finally {
-                Files.delete(err);
+                Files.delete(out);
             }
         } catch (IOException e) {
             throw new InvalidInputException("cannot run " + command.get(0) + "; " + absent, e);
@@ -52,5 +61,9 @@ final class Tool {
             Thread.currentThread().interrupt();
             throw new InvalidInputException("interrupted while " + command.get(0) + " was running", e);
         }
+    }
+
+    private static String text(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
     }
 }

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -62,18 +65,30 @@ public record QemuCheck(String program, String version, boolean confined) {
         QemuImg.INSTALLED.require();
     }
 
-    /** What a program prints, or nothing if it is missing or fails. */
+    /** What a program prints, or nothing if it is missing, fails or hangs. */
     static Optional<String> output(List<String> command) {
+        return output(command, PATIENCE_SECONDS);
+    }
+
+    static Optional<String> output(List<String> command, long patienceSeconds) {
         try {
             Process process = new ProcessBuilder(command)
                     .redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)
                     .start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0
-                    ? Optional.of(output)
-                    : Optional.empty();
-        } catch (IOException missing) {
+            // On a thread of its own: it takes as long as the program keeps its output open.
+            FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
+            Thread reader = new Thread(output, "output");
+            reader.setDaemon(true);
+            reader.start();
+            try {
+                return process.waitFor(patienceSeconds, TimeUnit.SECONDS) && process.exitValue() == 0
+                        ? Optional.of(new String(output.get(patienceSeconds, TimeUnit.SECONDS), StandardCharsets.UTF_8))
+                        : Optional.empty();
+            } finally {
+                process.toHandle().destroyForcibly();
+            }
+        } catch (IOException | ExecutionException | TimeoutException failed) {
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
