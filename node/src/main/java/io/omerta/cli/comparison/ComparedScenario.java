@@ -8,6 +8,7 @@ import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.language.model.ParameterModel;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import io.omerta.scenarios.load.ScenarioLoader;
@@ -68,6 +69,14 @@ public final class ComparedScenario {
         } else if (!sessions.faulty().isEmpty() || !scenario.mesh().agents().isEmpty()) {
             throw new InvalidInputException(
                     file + ": live nodes keep to the protocol; leave out faulty nodes and agents");
+        } else if (!sessions.protocol().changes().equals(ChangedTransactions.NONE)
+                || !sessions.metered().without().isEmpty()) {
+            throw new InvalidInputException(
+                    file
+                            + ": live nodes run the protocol as it is shipped; leave out workload.changes and workload.metered.without");
+        } else if (!scenario.variants().isEmpty() || scenario.swarm() != null) {
+            throw new InvalidInputException(
+                    file + ": live nodes live through one scenario; leave out variants and swarm");
         } else if (durationNanos == null) {
             throw new InvalidInputException(file + ": live nodes never fall silent; give the scenario a duration");
         }

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ComparedScenarioTest {
     /** Too few nodes for a cabal: the consumer gives up when it has seen the provider's chain. */
@@ -84,5 +86,22 @@ class ComparedScenarioTest {
     void delaysThatNobodyMeasuredAreNotTheSame() {
         SessionTally nothing = new SessionTally(0, List.of(), SessionTally.Transit.WHOLE);
         assertFalse(SessionComparison.Delays.of(List.of(nothing), nothing).areSame());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            1 | 'variants: [{name: few}, {name: more, set: {network.nodes: 4}}]'                    | variants
+            1 | 'swarm: {vary: [{key: network.nodes, values: [3, 4]}]}'                             | swarm
+            1 | '  changes: [{transaction: "00", replace: free_funds < amount, with: free_funds < 0}]' | workload.changes
+            2 | '  metered: {without: [hour]}'                                                      | workload.metered.without
+            """)
+    void whatLiveNodesWouldNotDoIsRefused(int version, String more, String named) throws IOException {
+        Path file = file(TOO_FEW.replace("schema_version: 1", "schema_version: " + version) + more + "\n");
+        String message = assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file))
+                .getMessage();
+        assertTrue(String.valueOf(message).matches(".*live nodes.*leave out.*" + named + ".*"), message);
     }
 }
