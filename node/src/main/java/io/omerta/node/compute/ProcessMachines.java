@@ -11,14 +11,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntSupplier;
 
 /**
  * Machines that are only processes which answer for themselves. They keep nobody in and nobody out: for networks on one
@@ -48,8 +51,35 @@ public final class ProcessMachines implements Machines {
             "-XX:TieredStopAtLevel=1",
             MachineProcess.class.getName());
 
+    private final IntSupplier countMax;
+    private final Set<Hash> made = new HashSet<>();
+
+    /** As many as are wanted. */
+    public ProcessMachines() {
+        this(() -> Integer.MAX_VALUE);
+    }
+
+    /** @param countMax how many there may be at once */
+    public ProcessMachines(IntSupplier countMax) {
+        this.countMax = countMax;
+    }
+
+    /** Whether a session has its machine, or could have one now. */
+    public synchronized boolean hasRoom(Hash session) {
+        return made.contains(session) || made.size() < countMax.getAsInt();
+    }
+
+    /** Two sessions may have been offered the last place. */
+    private synchronized void takePlace(Hash session) throws IOException {
+        if (!hasRoom(session)) {
+            throw new IOException("all of its machines are taken");
+        }
+        made.add(session);
+    }
+
     @Override
     public Running create(Hash session, Path folder) throws IOException {
+        takePlace(session);
         ProcessBuilder builder = new ProcessBuilder(COMMAND).redirectError(ProcessBuilder.Redirect.DISCARD);
         // Not as an argument: the system shows the arguments of a process only if they are short.
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
@@ -65,6 +95,13 @@ public final class ProcessMachines implements Machines {
 
     @Override
     public void remove(Hash session, Path folder) throws IOException {
+        end(folder);
+        synchronized (this) {
+            made.remove(session);
+        }
+    }
+
+    private static void end(Path folder) throws IOException {
         String pid;
         try {
             pid = Files.readString(folder.resolve(PID_FILE), StandardCharsets.US_ASCII);

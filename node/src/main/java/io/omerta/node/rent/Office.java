@@ -68,6 +68,7 @@ public final class Office implements ComputePort, AutoCloseable {
     private final Setup setup;
     private final ImageStore images;
     private final Tunnels tunnels;
+    private final ProcessMachines processes;
     private final @Nullable QemuMachines qemu;
     private final @Nullable Landlord landlord;
     private final @Nullable Rentals rentals;
@@ -93,7 +94,8 @@ public final class Office implements ComputePort, AutoCloseable {
             this.qemu = null;
             this.landlord = null;
         }
-        this.rentals = setup.kind() == Kind.NONE ? null : rentals(qemu == null ? new ProcessMachines() : qemu);
+        this.processes = new ProcessMachines(() -> setup.offered().get().count());
+        this.rentals = setup.kind() == Kind.NONE ? null : rentals(qemu == null ? processes : qemu);
         if (rentals != null) {
             book.listen(rentals);
         }
@@ -164,7 +166,17 @@ public final class Office implements ComputePort, AutoCloseable {
         if (microsPerHour == 0) {
             return "it pays nothing";
         }
-        return landlord == null ? "" : landlord.refusesLock(from, session, amountMicros, microsPerHour);
+        return landlord == null
+                ? refusesProcess(from, session)
+                : landlord.refusesLock(from, session, amountMicros, microsPerHour);
+    }
+
+    /** Processes are not reserved, so there is no landlord who has looked at the offer. */
+    private String refusesProcess(PeerId consumer, Hash session) {
+        if (!setup.offered().get().serves(consumer)) {
+            return "machines.consumers does not name it";
+        }
+        return processes.hasRoom(session) ? "" : "all machines are taken";
     }
 
     private String refusesAmount(PeerId from, Hash session, long amountMicros) {
@@ -286,7 +298,9 @@ public final class Office implements ComputePort, AutoCloseable {
     @Override
     public boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
         return rentals != null
-                && (landlord == null || landlord.awaits(session, consumer, untilMillis - System.currentTimeMillis()));
+                && (landlord == null
+                        ? refusesProcess(consumer, session).isEmpty()
+                        : landlord.awaits(session, consumer, untilMillis - System.currentTimeMillis()));
     }
 
     @Override

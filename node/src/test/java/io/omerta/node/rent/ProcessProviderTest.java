@@ -1,0 +1,109 @@
+package io.omerta.node.rent;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.node.compute.ProcessMachines;
+import io.omerta.node.devnet.Devnet;
+import io.omerta.node.devnet.Member;
+import io.omerta.node.host.HostClock;
+import io.omerta.node.machine.MachineSize;
+import io.omerta.node.peer.SessionBook;
+import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.session.SessionId;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A provider whose machines are processes, and which therefore takes no reservations. */
+class ProcessProviderTest {
+    @TempDir
+    private Path folder;
+
+    private static byte[] bytes(int number) {
+        byte[] bytes = new byte[Hash.BYTES];
+        Arrays.fill(bytes, (byte) number);
+        return bytes;
+    }
+
+    private Office open(List<PeerId> consumers) throws IOException {
+        OfferTerms terms = new OfferTerms(1, new MachineSize(1, 128L << 20), 2, Credits.MICROS, consumers, List.of());
+        return Office.open(
+                new Office.Setup(
+                        Office.Kind.PROCESS,
+                        folder,
+                        () -> terms,
+                        name -> List.of(),
+                        peer -> true,
+                        List::of,
+                        line -> {}),
+                new SessionBook());
+    }
+
+    @Test
+    void onlyTheConsumersThatItNamesAreServed() throws IOException {
+        try (Office office = open(List.of(PeerId.of(bytes(1))))) {
+            assertTrue(office.hasRoom(Hash.of(bytes(3)), PeerId.of(bytes(1)), 0));
+            assertFalse(office.hasRoom(Hash.of(bytes(4)), PeerId.of(bytes(2)), 0));
+        }
+    }
+
+    private static Payment.Standing lock(Devnet devnet, int consumer) throws InterruptedException {
+        Member member = devnet.members().get(consumer);
+        Payment payment = new MeteredPayment(member.peer());
+        ByteString salt = ByteString.of(bytes(consumer));
+        Hash session = SessionId.of(member.id(), salt, new Sha256Hasher());
+        payment.begin(new Payment.Purchase(
+                session, salt, devnet.members().get(0).id(), Credits.MICROS, Credits.MICROS, false));
+        for (int waited = 0; ; waited++) {
+            Payment.Standing standing = payment.standing(session);
+            if (standing.stage() == Payment.Stage.RUNNING || standing.stage() == Payment.Stage.OVER) {
+                return standing;
+            }
+            assertTrue(waited < 6_000, standing::toString);
+            Thread.sleep(10);
+        }
+    }
+
+    @Test
+    void nothingIsLockedWhileAllOfItsMachinesAreTaken() throws Exception {
+        try (Devnet devnet = Devnet.found(folder, Devnet.NODES_MIN)) {
+            Path config = devnet.folders().get(0).config();
+            Files.writeString(
+                    config,
+                    Files.readString(config).replaceFirst("machines: .*", "machines: {kind: process, count: 1}"));
+            devnet.start(System.err, null, HostClock.system());
+            devnet.awaitConnections();
+            assertEquals(Payment.Stage.RUNNING, lock(devnet, 1).stage());
+            assertEquals(
+                    new Payment.Standing(Payment.Stage.OVER, "the provider does not serve, or not at this price", 0),
+                    lock(devnet, 2));
+        }
+    }
+
+    @Test
+    void ofTwoSessionsThatWereOfferedTheLastPlaceOneGetsItUntilItsMachineIsGone() throws IOException {
+        ProcessMachines machines = new ProcessMachines(() -> 1);
+        Hash first = Hash.of(bytes(1));
+        Hash second = Hash.of(bytes(2));
+        Path other = Files.createDirectory(folder.resolve("other"));
+        machines.create(first, folder);
+        try {
+            assertThrows(IOException.class, () -> machines.create(second, other));
+            machines.remove(second, other);
+            assertFalse(machines.hasRoom(second));
+        } finally {
+            machines.remove(first, folder);
+        }
+        assertTrue(machines.hasRoom(second));
+    }
+}
