@@ -73,7 +73,7 @@ public final class Egress implements Tunnels.Worker {
     private int number;
     private boolean closed;
 
-    private record Calling(DuplexChannel channel, Runnable opened, Consumer<Reason> failed) {}
+    private record Calling(DuplexChannel channel, Runnable opened, Runnable whole, Consumer<Reason> failed) {}
 
     private Egress(
             Tunnels tunnels,
@@ -175,7 +175,7 @@ public final class Egress implements Tunnels.Worker {
                 .addListener((ChannelFuture connected) -> {
                     if (connected.isSuccess()) {
                         stream.accept();
-                        start((DuplexChannel) connected.channel(), stream);
+                        start((DuplexChannel) connected.channel(), stream, () -> {});
                     } else {
                         stream.reset(
                                 connected.cause() instanceof ConnectException ? Reason.REFUSED : Reason.UNREACHABLE);
@@ -200,9 +200,9 @@ public final class Egress implements Tunnels.Worker {
         line.touch();
     }
 
-    private void start(DuplexChannel channel, Stream stream) {
+    private void start(DuplexChannel channel, Stream stream, Runnable whole) {
         if (stream.isOpen()) {
-            pumps.put(stream, SocketPump.start(channel, stream, line::touch));
+            pumps.put(stream, SocketPump.start(channel, stream, line::touch, whole));
         } else {
             ChannelFuture unused = channel.close();
         }
@@ -220,11 +220,16 @@ public final class Egress implements Tunnels.Worker {
 
     /** The same, and tells when the machine has taken the connection, before anything goes through it. */
     public void call(int port, DuplexChannel channel, Runnable opened, Consumer<Reason> failed) {
+        call(port, channel, opened, () -> {}, failed);
+    }
+
+    /** The same, and tells when the machine has ended its side and all of that is in the channel; not if it breaks before. */
+    public void call(int port, DuplexChannel channel, Runnable opened, Runnable whole, Consumer<Reason> failed) {
         Stream stream = closed ? null : line.tunnel.open(new Target(0, port), System.nanoTime());
         if (stream == null) {
             failed.accept(Reason.TOO_MANY);
         } else {
-            calling.put(stream, new Calling(channel, opened, failed));
+            calling.put(stream, new Calling(channel, opened, whole, failed));
             line.touch();
         }
     }
@@ -258,7 +263,7 @@ public final class Egress implements Tunnels.Worker {
         Calling call = calling.remove(stream);
         if (call != null) {
             call.opened().run();
-            start(call.channel(), stream);
+            start(call.channel(), stream, call.whole());
         }
         Pump pump = pumps.get(stream);
         if (pump != null) {

@@ -23,15 +23,17 @@ final class SocketPump extends ChannelInboundHandlerAdapter implements Pump {
     private final DuplexChannel channel;
     private final Stream stream;
     private final Runnable touch;
+    private final Runnable whole;
     private @Nullable ByteBuf waiting;
     private boolean reading;
     private boolean ended;
     private boolean inputEnded;
 
-    private SocketPump(DuplexChannel channel, Stream stream, Runnable touch) {
+    private SocketPump(DuplexChannel channel, Stream stream, Runnable touch, Runnable whole) {
         this.channel = channel;
         this.stream = stream;
         this.touch = touch;
+        this.whole = whole;
     }
 
     /**
@@ -39,9 +41,10 @@ final class SocketPump extends ChannelInboundHandlerAdapter implements Pump {
      *
      * @param channel open, of the tunnels' thread, and does not read by itself
      * @param touch is called when something was done to the stream
+     * @param whole is called when the socket has taken all of the stream, before it is told of the end
      */
-    static SocketPump start(DuplexChannel channel, Stream stream, Runnable touch) {
-        SocketPump pump = new SocketPump(channel, stream, touch);
+    static SocketPump start(DuplexChannel channel, Stream stream, Runnable touch, Runnable whole) {
+        SocketPump pump = new SocketPump(channel, stream, touch, whole);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.config()
                 .setOption(
@@ -66,6 +69,9 @@ final class SocketPump extends ChannelInboundHandlerAdapter implements Pump {
         if (!ended && stream.hasWholeContent() && stream.readable() == 0) {
             ended = true;
             afterWrites(written -> {
+                if (written.isSuccess()) {
+                    whole.run();
+                }
                 ChannelFuture unused = channel.shutdownOutput();
                 closeIfDone();
             });

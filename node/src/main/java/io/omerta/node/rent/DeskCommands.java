@@ -3,20 +3,13 @@ package io.omerta.node.rent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.omerta.node.egress.PrivateNetwork;
-import io.omerta.node.stream.Reason;
 import io.omerta.node.swarm.Jobs;
 import io.omerta.node.tunnel.Tunnels;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +19,7 @@ final class DeskCommands implements MachineDesk.Handler {
 
     private final Tenant tenant;
     private final @Nullable Landlord landlord;
-    private final Tunnels tunnels;
+    private final PortConnections connections;
     private final Supplier<List<String>> troubles;
     private final WishReader wishes;
     private final SwarmCommands swarms;
@@ -37,7 +30,7 @@ final class DeskCommands implements MachineDesk.Handler {
         this.troubles = troubles;
         this.tenant = tenant;
         this.landlord = landlord;
-        this.tunnels = tunnels;
+        this.connections = new PortConnections(tunnels);
         this.wishes = new WishReader(tenant);
         this.swarms = new SwarmCommands(tenant, jobs, wishes);
     }
@@ -58,13 +51,11 @@ final class DeskCommands implements MachineDesk.Handler {
                                     .forward(port(request, "local_port", 0), port(request, "machine_port", 1)));
             case "find" -> rented(tenant.tenancy(id).rented);
             case "connect" -> {
-                connect(
-                        tenant.tenancy(id),
-                        port(request, "machine_port", 1),
-                        request.path("confirmed").asBoolean(),
-                        client);
+                connections.open(tenant.tenancy(id), port(request, "machine_port", 1), request, client);
                 yield null;
             }
+            case "end_input" -> connections.endInput(request);
+            case "ended" -> connections.ended(request);
             case "rented_out" -> rentedOut();
             default -> swarms.answer(command, request);
         };
@@ -137,40 +128,6 @@ final class DeskCommands implements MachineDesk.Handler {
         Rented rented = tenant.find(id);
         tenant.release(rented);
         return rented(rented);
-    }
-
-    /** @param confirmed the answer waits until the machine has taken the connection, or says why it has not */
-    private void connect(Tenancy tenancy, int port, boolean confirmed, MachineDesk.Client client) throws IOException {
-        if (!confirmed) {
-            client.done(object());
-        }
-        client.channel().configureBlocking(false);
-        NioDomainSocketChannel channel = new NioDomainSocketChannel(client.channel());
-        channel.config().setOption(ChannelOption.AUTO_READ, false);
-        Consumer<JsonNode> answer = line -> {
-            if (confirmed) { // a socket that nothing was written to has room for a line
-                ChannelFuture unused =
-                        channel.writeAndFlush(Unpooled.copiedBuffer(line + "\n", StandardCharsets.UTF_8));
-            }
-        };
-        tunnels.loop().register(channel).addListener((ChannelFuture registered) -> {
-            if (registered.isSuccess()) {
-                tenancy.connect(port, channel, () -> answer.accept(object().set("done", object())), reason -> {
-                    answer.accept(object().put("error", notTaken(tenancy.rented, port, reason)));
-                    ChannelFuture unused = channel.close();
-                });
-            } else {
-                client.channel().close();
-            }
-        });
-    }
-
-    private static String notTaken(Rented rented, int port, Reason reason) {
-        return reason == Reason.REFUSED
-                ? "nothing listens at port " + port + " of the machine " + rented.id()
-                : "port " + port + " of the machine " + rented.id() + " cannot be reached ("
-                        + reason.name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                        + "); \"omerta machine list\" shows whether it runs";
     }
 
     private ObjectNode rentedOut() {

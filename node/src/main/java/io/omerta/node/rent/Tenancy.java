@@ -144,8 +144,8 @@ final class Tenancy {
     }
 
     /** Leads a connection to a port of the machine; the channel belongs to the tunnels' thread. */
-    void connect(int port, DuplexChannel channel, Runnable opened, Consumer<Reason> failed) {
-        tunnels.run(() -> egress.call(port, channel, opened, failed));
+    void connect(int port, DuplexChannel channel, Runnable opened, Runnable whole, Consumer<Reason> failed) {
+        tunnels.run(() -> egress.call(port, channel, opened, whole, failed));
     }
 
     Map<String, Long> refusals() {
