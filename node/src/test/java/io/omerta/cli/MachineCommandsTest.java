@@ -98,6 +98,18 @@ class MachineCommandsTest {
     }
 
     @Test
+    void aConnectionThatTheMachineEndsAfterTheInputIsASuccess() throws Exception {
+        List<String> words = new ArrayList<>(ThisProgram.words(Omerta.class.getName()));
+        words.addAll(List.of(
+                "machine", "connect", id, "22", "--data", consumer.root().toString()));
+        Process pipe = new ProcessBuilder(words).redirectErrorStream(true).start();
+
+        assertEquals("SSH-2.0", new String(pipe.getInputStream().readNBytes(7), StandardCharsets.UTF_8));
+        pipe.getOutputStream().close();
+        assertEquals(0, pipe.waitFor());
+    }
+
+    @Test
     void aMachineThatRunsIsNotListedAsFreeOfCharge() {
         String list = output(consumer, "machine", "list");
 
