@@ -111,10 +111,12 @@ public final class ChainFunds {
         if (costs.isEmpty()) {
             return OptionalLong.empty();
         }
-        long micros = incomes.micros(blocks.get(blocks.size() - 1).owner());
+        PeerId owner = blocks.get(blocks.size() - 1).owner();
+        long micros = incomes.micros(owner);
         for (Map.Entry<Hash, SessionCost> cost : costs.get().entrySet()) {
             if (counts.test(cost.getKey())) {
-                micros -= Math.min(Math.max(cost.getValue().micros(), incomes.chargedMicros(cost.getKey())), micros);
+                long charged = incomes.chargedMicros(owner, cost.getKey());
+                micros -= Math.min(Math.max(cost.getValue().micros(), charged), micros);
             }
         }
         return OptionalLong.of(micros);

@@ -55,8 +55,12 @@ public final class EscrowReader {
             Cabal cabal,
             long expiresAtMillis) {}
 
-    /** A lock raised to a new total. */
-    record TopUp(Hash session, long totalMicros) {}
+    /**
+     * A lock raised to a new total.
+     *
+     * @param lock hash of the decision by which the escrow was locked
+     */
+    record TopUp(Hash session, Hash lock, long totalMicros) {}
 
     /**
      * A session as one of its parties recorded it.
@@ -110,7 +114,10 @@ public final class EscrowReader {
 
     /** What a {@code TopUpDecision} is about. */
     TopUp topUp(Struct decision) {
-        return new TopUp((Hash) value(decision, "session_id"), number(decision, "new_total"));
+        return new TopUp(
+                (Hash) value(decision, "session_id"),
+                (Hash) value(decision, "lock_hash"),
+                number(decision, "new_total"));
     }
 
     /** The session that a consumer's lock is for. */

@@ -16,4 +16,9 @@ public interface Incomes {
     default long chargedMicros(Hash session) {
         return 0;
     }
+
+    /** The same for the locks of one consumer alone: anybody can make up a lock with the id of another's session. */
+    default long chargedMicros(PeerId consumer, Hash session) {
+        return chargedMicros(session);
+    }
 }

@@ -18,6 +18,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,9 @@ import java.util.TreeSet;
  * escrow that its consumer records as expired goes back when nobody can settle it any more; a settlement of it that is seen later
  * is paid from the consumer's balance.
  *
+ * <p>A lock is its consumer's word, and may name any session. So an escrow goes by the hash of its decision, which top-ups and
+ * settlements name too: a lock that is made up holds its maker's money, and stands in nobody's way.
+ *
  * <p>Mutable; owned by one node.
  */
 public final class SettledIncomes implements Incomes {
@@ -44,6 +48,29 @@ public final class SettledIncomes implements Incomes {
         final List<Block> blocks = new ArrayList<>();
         long nextHeight;
         int posted;
+    }
+
+    /** One lock among all that name a session. */
+    private record Key(Hash session, Hash decision) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER =
+                Comparator.comparing(Key::session).thenComparing(Key::decision);
+
+        static Key of(EscrowReader.Lock lock) {
+            return new Key(lock.session(), lock.decision());
+        }
+
+        static Key of(EscrowReader.TopUp topUp) {
+            return new Key(topUp.session(), topUp.lock());
+        }
+
+        static Key of(SettlementRecord settled) {
+            return new Key(settled.session(), settled.lock());
+        }
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
     }
 
     /** Results of a kind that wait for what they need; the oldest gives way. */
@@ -55,13 +82,13 @@ public final class SettledIncomes implements Incomes {
     private final TreeMap<PeerId, Account> accounts = new TreeMap<>();
 
     /** Locks that were neither settled nor released; those that have expired have no escrow in the ledger. */
-    private final TreeMap<Hash, EscrowReader.Lock> open = new TreeMap<>();
+    private final TreeMap<Key, EscrowReader.Lock> open = new TreeMap<>();
 
-    /** Sessions whose consumers say that no settlement came, until the time has come for that. */
-    private final TreeSet<Hash> expiring = new TreeSet<>();
+    /** Locks whose consumers say that no settlement came, until the time has come for that. */
+    private final TreeSet<Key> expiring = new TreeSet<>();
 
-    /** Settlements not posted yet, by session and by the party that shows them: a false one stands in nobody's way. */
-    private final TreeMap<Hash, TreeMap<PeerId, SettlementRecord>> claimed = new TreeMap<>();
+    /** Settlements not posted yet, by lock and by the party that shows them: a false one stands in nobody's way. */
+    private final TreeMap<Key, TreeMap<PeerId, SettlementRecord>> claimed = new TreeMap<>();
 
     /** Results that were heard of and not posted yet, by the hash of what was decided. */
     private final LinkedHashMap<Hash, EscrowReader.Lock> locksHeard = new LinkedHashMap<>();
@@ -70,7 +97,11 @@ public final class SettledIncomes implements Incomes {
     private final LinkedHashMap<Hash, SettlementRecord> settlementsHeard = new LinkedHashMap<>();
 
     private final TreeMap<PeerId, Long> incomes = new TreeMap<>();
-    private final TreeMap<Hash, Long> charges = new TreeMap<>();
+    private final TreeSet<Key> paid = new TreeSet<>();
+
+    /** By session and consumer. */
+    private final TreeMap<Hash, TreeMap<PeerId, Long>> charges = new TreeMap<>();
+
     private final long finalityMillis;
     private long nowMillis;
 
@@ -155,7 +186,7 @@ public final class SettledIncomes implements Incomes {
                     block);
             case SettlementReader.UNLOCK, SettlementReader.PAYMENT -> settlements
                     .read(block)
-                    .ifPresent(settled -> claimed.computeIfAbsent(settled.session(), session -> new TreeMap<>())
+                    .ifPresent(settled -> claimed.computeIfAbsent(Key.of(settled), lock -> new TreeMap<>())
                             .putIfAbsent(block.owner(), settled));
             default -> {
                 return false;
@@ -171,7 +202,13 @@ public final class SettledIncomes implements Incomes {
 
     @Override
     public long chargedMicros(Hash session) {
-        return charges.getOrDefault(session, 0L);
+        return charges.getOrDefault(session, new TreeMap<>()).values().stream().reduce(0L, Math::addExact);
+    }
+
+    @Override
+    public long chargedMicros(PeerId consumer, Hash session) {
+        TreeMap<PeerId, Long> charged = charges.get(session);
+        return charged == null ? 0 : charged.getOrDefault(consumer, 0L);
     }
 
     /** What each peer owns: its balance, and what it has in escrows that are not settled. */
@@ -181,9 +218,14 @@ public final class SettledIncomes implements Incomes {
         return holdings;
     }
 
-    /** Escrows that are neither settled nor released, by session. */
+    /** Escrows that are neither settled nor released, by session; further ones of a session by the hash of their decision. */
     public SortedMap<Hash, Escrow> openEscrows() {
-        return new TreeMap<>(ledger.escrows());
+        SortedMap<Hash, Escrow> bySession = new TreeMap<>();
+        for (Key key : open.keySet()) {
+            Hash name = bySession.containsKey(key.session()) ? key.decision() : key.session();
+            ledger.escrow(key.decision()).ifPresent(escrow -> bySession.put(name, escrow));
+        }
+        return bySession;
     }
 
     /** Where the money is that was granted, by what this node knows. */
@@ -200,7 +242,7 @@ public final class SettledIncomes implements Incomes {
                 progress |= post(account.getKey(), account.getValue());
             }
             progress |= locksHeard.values().removeIf(this::isPosted);
-            progress |= topUpsHeard.values().removeIf(topUp -> isKnown(topUp.session()) && isPosted(topUp));
+            progress |= topUpsHeard.values().removeIf(topUp -> isKnown(Key.of(topUp)) && isPosted(topUp));
             progress |= settle();
             progress |= settlementsHeard.values().removeIf(this::isDone);
             progress |= expire();
@@ -233,35 +275,43 @@ public final class SettledIncomes implements Incomes {
 
     private boolean isPosted(EscrowReader.Lock lock) {
         Outcome outcome =
-                ledger.post(new Posting.Lock(lock.session(), lock.consumer(), lock.provider(), lock.micros()));
+                ledger.post(new Posting.Lock(lock.decision(), lock.consumer(), lock.provider(), lock.micros()));
         if (outcome instanceof Outcome.Posted) {
-            open.put(lock.session(), lock);
+            open.put(Key.of(lock), lock);
         }
         return !isUncovered(outcome);
     }
 
     private boolean topUp(PeerId owner, Block block) {
-        Optional<EscrowReader.TopUp> topUp = escrows.topUp(block).filter(read -> isOpenOf(owner, read.session()));
+        Optional<EscrowReader.TopUp> topUp = escrows.topUp(block).filter(read -> isOpenOf(owner, Key.of(read)));
         return topUp.isEmpty() || isPosted(topUp.get());
     }
 
     /** Of a session that is over, or that there is no lock for, there is nothing to post. */
     private boolean isPosted(EscrowReader.TopUp topUp) {
-        Optional<Escrow> escrow = ledger.escrow(topUp.session());
+        Optional<Escrow> escrow = ledger.escrow(topUp.lock());
         if (escrow.isEmpty()) {
             return true;
         }
         long more = topUp.totalMicros() - escrow.get().micros();
-        return more <= 0 || !isUncovered(ledger.post(new Posting.TopUp(topUp.session(), more)));
+        return more <= 0 || !isUncovered(ledger.post(new Posting.TopUp(topUp.lock(), more)));
     }
 
-    private boolean isOpenOf(PeerId consumer, Hash session) {
-        EscrowReader.Lock lock = open.get(session);
+    private boolean isOpenOf(PeerId consumer, Key key) {
+        EscrowReader.Lock lock = open.get(key);
         return lock != null && lock.consumer().equals(consumer);
     }
 
-    private boolean isKnown(Hash session) {
-        return open.containsKey(session) || charges.containsKey(session);
+    private boolean isKnown(Key key) {
+        return open.containsKey(key) || paid.contains(key);
+    }
+
+    /** The open locks of the session that a block names. */
+    private List<EscrowReader.Lock> named(Block block) {
+        Value session = block.body().get("session_id");
+        return open.values().stream()
+                .filter(lock -> lock.session().equals(session))
+                .toList();
     }
 
     private static boolean isUncovered(Outcome outcome) {
@@ -269,19 +319,20 @@ public final class SettledIncomes implements Incomes {
     }
 
     private boolean release(Block block) {
-        if (block.body().get("session_id") instanceof Hash session) {
-            EscrowReader.Lock lock = open.get(session);
-            if (lock != null && escrows.isReleased(block, lock)) {
-                ledger.post(new Posting.Release(session));
-                open.remove(session);
+        for (EscrowReader.Lock lock : named(block)) {
+            if (escrows.isReleased(block, lock)) {
+                ledger.post(new Posting.Release(lock.decision()));
+                open.remove(Key.of(lock));
             }
         }
         return true;
     }
 
     private boolean expiry(PeerId owner, Block block) {
-        if (block.body().get("session_id") instanceof Hash session && isOpenOf(owner, session)) {
-            expiring.add(session);
+        for (EscrowReader.Lock lock : named(block)) {
+            if (lock.consumer().equals(owner)) {
+                expiring.add(Key.of(lock));
+            }
         }
         return true;
     }
@@ -289,11 +340,11 @@ public final class SettledIncomes implements Incomes {
     /** Gives back the escrows whose time has come; whether there were any. */
     private boolean expire() {
         boolean progress = false;
-        for (Hash session : List.copyOf(expiring)) {
-            EscrowReader.Lock lock = open.get(session);
+        for (Key key : List.copyOf(expiring)) {
+            EscrowReader.Lock lock = open.get(key);
             if (lock == null || ChainFunds.isBeyondClaims(lock, finalityMillis, nowMillis)) {
-                expiring.remove(session);
-                progress |= ledger.post(new Posting.Release(session)) instanceof Outcome.Posted;
+                expiring.remove(key);
+                progress |= ledger.post(new Posting.Release(key.decision())) instanceof Outcome.Posted;
             }
         }
         return progress;
@@ -303,10 +354,10 @@ public final class SettledIncomes implements Incomes {
         boolean progress = false;
         for (EscrowReader.Lock lock : List.copyOf(open.values())) {
             for (SettlementRecord settled :
-                    claimed.getOrDefault(lock.session(), new TreeMap<>()).values()) {
+                    claimed.getOrDefault(Key.of(lock), new TreeMap<>()).values()) {
                 if (ChainFunds.isOf(settled, lock) && isPosted(settled, lock)) {
-                    open.remove(lock.session());
-                    claimed.remove(lock.session());
+                    open.remove(Key.of(lock));
+                    claimed.remove(Key.of(lock));
                     progress = true;
                     break;
                 }
@@ -317,17 +368,17 @@ public final class SettledIncomes implements Incomes {
 
     /** Whether a settlement that was heard of has been posted, by itself or as somebody's chain shows it. */
     private boolean isDone(SettlementRecord settled) {
-        EscrowReader.Lock lock = open.get(settled.session());
+        EscrowReader.Lock lock = open.get(Key.of(settled));
         if (lock != null && ChainFunds.isOf(settled, lock) && isPosted(settled, lock)) {
-            open.remove(lock.session());
-            claimed.remove(lock.session());
+            open.remove(Key.of(lock));
+            claimed.remove(Key.of(lock));
         }
-        return charges.containsKey(settled.session());
+        return paid.contains(Key.of(settled));
     }
 
     /** Top-ups that the cabal has not heard of go back with the rest; those that it has heard of must be posted before. */
     private boolean isPosted(SettlementRecord settled, EscrowReader.Lock lock) {
-        Escrow escrow = ledger.escrow(settled.session()).orElse(null);
+        Escrow escrow = ledger.escrow(lock.decision()).orElse(null);
         long payment = settled.parts().paymentMicros();
         long burn = settled.parts().burnMicros();
         long rest = (escrow == null ? ledger.balanceMicros(lock.consumer()) : escrow.micros()) - payment - burn;
@@ -335,12 +386,14 @@ public final class SettledIncomes implements Incomes {
             return false;
         }
         if (escrow != null) {
-            ledger.post(new Posting.Settle(settled.session(), new Settlement(payment, burn, rest)));
+            ledger.post(new Posting.Settle(lock.decision(), new Settlement(payment, burn, rest)));
         } else if (payment + burn > 0) {
             ledger.post(new Posting.Transfer(lock.consumer(), lock.provider(), payment + burn, burn));
         }
         incomes.merge(settled.provider(), payment, Math::addExact);
-        charges.put(settled.session(), payment + burn);
+        paid.add(Key.of(lock));
+        charges.computeIfAbsent(lock.session(), session -> new TreeMap<>())
+                .merge(lock.consumer(), payment + burn, Math::addExact);
         return true;
     }
 }

@@ -17,4 +17,9 @@ record HonestIncomes(SettledIncomes incomes, GossipNode gossip) implements Incom
     public long chargedMicros(Hash session) {
         return incomes.chargedMicros(session);
     }
+
+    @Override
+    public long chargedMicros(PeerId consumer, Hash session) {
+        return incomes.chargedMicros(consumer, session);
+    }
 }

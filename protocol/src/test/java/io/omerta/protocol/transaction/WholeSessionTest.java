@@ -18,6 +18,7 @@ import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -230,6 +231,39 @@ class WholeSessionTest {
         incomes.observe(chain(harness, CONSUMER));
         assertEquals(800, incomes.holdingsMicros().get(harness.peer(CONSUMER)));
         assertEquals(500, incomes.holdingsMicros().get(other.peerId()));
+    }
+
+    /** A chain with nothing but a lock of one micro-credit that takes the id of the consumer's session. */
+    private static Chain madeUp(SessionHarness harness, NodeIdentity owner) {
+        Struct real = harness.block(CONSUMER, "BALANCE_LOCK");
+        Struct result = (Struct) Forge.field(real, "result");
+        Struct decision = changed((Struct) Forge.field(result, "decision"), "consumer", owner.peerId());
+        decision = changed(decision, "amount", new Value.Int(1));
+        Struct body = changed(real, "result", changed(result, "decision", decision));
+        return with(Chain.begin(0, owner.signer(), owner.hasher()), owner, body);
+    }
+
+    private static Struct changed(Struct struct, String field, Value value) {
+        List<Value> values = new ArrayList<>(struct.values());
+        values.set(struct.shape().indexOf(field), value);
+        return Struct.of(struct.shape(), values);
+    }
+
+    @Test
+    void aMadeUpLockThatTakesTheIdOfASessionFirstDoesNotKeepItsProviderFromBeingPaid() {
+        SettlementSession session = settled(2);
+        SessionHarness harness = session.harness();
+        NodeIdentity other = harness.stranger(0);
+        SettledIncomes incomes = incomes(harness);
+        incomes.grant(other.peerId(), 500);
+        incomes.observe(madeUp(harness, other));
+        incomes.observe(chain(harness, CONSUMER));
+        assertEquals(3, incomes.micros(harness.peer(PROVIDER)));
+        assertEquals(800, incomes.holdingsMicros().get(harness.peer(CONSUMER)));
+        assertEquals(new Totals(1_302, 1, 197, 1_500), incomes.totals());
+        assertEquals(List.of(session.id()), List.copyOf(incomes.openEscrows().keySet()));
+        assertEquals(200, incomes.chargedMicros(harness.peer(CONSUMER), session.id()));
+        assertEquals(0, incomes.chargedMicros(other.peerId(), session.id()));
     }
 
     /** What the provider's chain shows after a first session, some days before a second one of an hour. */
