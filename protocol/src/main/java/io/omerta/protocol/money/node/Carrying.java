@@ -39,24 +39,14 @@ final class Carrying {
         for (PeerId account : entry.names()) {
             addedMicros.merge(account, entry.micros(), Long::sum);
             if (entry.kind() == MoneyEntry.Kind.CARRIED) {
-                node.books().advance(entry.seconds());
-                node.books().correct(account, entry.micros());
+                node.corrections().make(account, entry);
             }
         }
     }
 
     List<MoneyEntry> checkpoint() {
         List<MoneyEntry> entries = new ArrayList<>();
-        addedMicros.forEach((account, micros) -> {
-            entries.add(entry(MoneyEntry.Kind.WAS_CARRIED, account, micros));
-            // Who spent its grant once more before the list came is in debt. Its locks were covered then, and must
-            // count again.
-            long debt = -node.books().own().freeMicros(account);
-            if (debt > 0) {
-                entries.add(entry(MoneyEntry.Kind.CARRIED, account, debt));
-                entries.add(entry(MoneyEntry.Kind.CARRIED, account, -debt));
-            }
-        });
+        addedMicros.forEach((account, micros) -> entries.add(entry(MoneyEntry.Kind.WAS_CARRIED, account, micros)));
         return entries;
     }
 

@@ -225,13 +225,14 @@ final class CatchingUp {
                     .put(lock.toByteArray())
                     .putLong(word.capMicros())
                     .array();
-            held.adopted = new MoneyEntry(
+            MoneyEntry entry = new MoneyEntry(
                     MoneyEntry.Kind.ADOPTED,
                     node.books().nowSeconds(),
                     ByteString.of(bytes),
                     word.paidMicros(),
                     List.of());
-            node.write(held.adopted);
+            held.adopted.add(entry);
+            node.write(entry);
         }
     }
 
@@ -243,7 +244,7 @@ final class CatchingUp {
         } else if (bytes.length == Hash.BYTES + Long.BYTES) {
             HeldStatements.Held held = node.held(Hash.of(Arrays.copyOf(bytes, Hash.BYTES)));
             if (held != null) {
-                held.adopted = entry;
+                held.adopted.add(entry);
                 node.books()
                         .adopt(
                                 held.lock.id(),

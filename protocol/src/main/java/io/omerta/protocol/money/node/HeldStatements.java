@@ -41,9 +41,8 @@ final class HeldStatements {
         Mark mark;
         boolean isRetired;
 
-        /** What was last adopted of it. */
-        @Nullable
-        MoneyEntry adopted;
+        /** What was adopted of it, and when: each step may have covered a lock. */
+        final List<MoneyEntry> adopted = new ArrayList<>(0);
 
         Held(MoneyLock lock, byte[] statement, long heardSeconds) {
             this.lock = lock;

@@ -78,11 +78,10 @@ final class MoneyJournal {
                         new MoneyEntry(Kind.HEARD, on.heardSeconds, ByteString.of(on.statement), backing, List.of()));
                 on.claims.forEach(claim ->
                         entries.add(MoneyEntry.of(Kind.HEARD, claim.heardSeconds(), ByteString.of(claim.statement()))));
-                if (on.adopted != null) {
-                    entries.add(on.adopted);
-                }
+                entries.addAll(on.adopted);
             }
         }
+        entries.addAll(node.corrections().checkpoint());
         entries.sort(Comparator.comparingLong(MoneyEntry::seconds));
         entries.addAll(promises.checkpoint());
         entries.addAll(node.dealings().checkpoint());

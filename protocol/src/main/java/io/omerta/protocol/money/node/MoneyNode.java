@@ -53,6 +53,7 @@ public final class MoneyNode {
     private final HeardWords words = new HeardWords();
     private final CatchingUp catchingUp;
     private final Carrying carrying = new Carrying(this);
+    private final Corrections corrections = new Corrections(this);
     private final LockSessions lockSessions = new LockSessions(this);
     private final Presence presence = new Presence();
     private final Exchange exchange;
@@ -162,6 +163,7 @@ public final class MoneyNode {
             foldedSeconds = nowSeconds;
             belief.allow(Allowance.ofServingMicros(books.awakeSpans(), setup.rateMicros(), nowSeconds));
             books.fold();
+            corrections.forget();
             words.forget(lock -> !books.isKnown(lock)
                     || books.own().counts(lock)
                             && books.own().paidMicros(lock) == books.own().capMicros(lock));
@@ -292,6 +294,10 @@ public final class MoneyNode {
 
     CatchingUp catchingUp() {
         return catchingUp;
+    }
+
+    Corrections corrections() {
+        return corrections;
     }
 
     Dealings dealings() {

@@ -210,7 +210,7 @@ final class ToldBalances {
 
     void correct(MoneyEntry entry) {
         for (PeerId account : entry.names()) {
-            node.books().correct(account, entry.micros());
+            node.corrections().make(account, entry);
             watch(account, entry.seconds());
         }
     }
