@@ -12,7 +12,8 @@ import java.util.function.Predicate;
 
 /**
  * Whom this peer exchanges news with, and whether it therefore hears all there is to hear. Neighbours say something at least once
- * a minute; who was silent is remembered, because witnesses should be there when they are needed.
+ * a minute; who was silent is remembered, because witnesses should be there when they are needed. Time in which
+ * nobody at all was heard is this peer's own absence, and speaks neither for nor against anybody.
  */
 final class Presence {
     /** Whoever was silent for so long is not there. */
@@ -27,10 +28,19 @@ final class Presence {
     private static final int PEERS_MAX = 4_096;
 
     private static final class Contact {
-        long firstSeconds;
         long lastSeconds;
         long aheadSeconds;
+
+        // These go by listenedSeconds.
+        long firstListenedSeconds;
+        long lastListenedSeconds;
         long silentSeconds;
+
+        /** With the silence that goes on. */
+        long silentSeconds(long listenedSeconds) {
+            long silence = listenedSeconds - lastListenedSeconds;
+            return silentSeconds + (silence > SILENCE_SECONDS ? silence : 0);
+        }
     }
 
     private final Map<PeerId, Contact> contacts = new LinkedHashMap<>();
@@ -38,22 +48,35 @@ final class Presence {
     /** Health checks that a witness has missed in a row. */
     private final Map<PeerId, Long> misses = new LinkedHashMap<>();
 
+    /** When anybody was last heard. */
+    private long heardSeconds;
+
+    /** For how long this peer has heard anybody: a clock that stands still while it sleeps or is cut off. */
+    private long listenedSeconds;
+
     /** A neighbour has said something. */
     void heard(PeerId from, long itsSeconds, long nowSeconds) {
+        listenedSeconds = listenedSeconds(nowSeconds);
+        heardSeconds = nowSeconds;
         Contact contact = contacts.get(from);
         if (contact == null) {
             if (contacts.size() == PEERS_MAX) {
                 return;
             }
             contact = new Contact();
-            contact.firstSeconds = nowSeconds;
-            contact.lastSeconds = nowSeconds;
+            contact.firstListenedSeconds = listenedSeconds;
+            contact.lastListenedSeconds = listenedSeconds;
             contacts.put(from, contact);
         }
-        long silence = nowSeconds - contact.lastSeconds;
-        contact.silentSeconds += silence > SILENCE_SECONDS ? silence : 0;
+        contact.silentSeconds = contact.silentSeconds(listenedSeconds);
+        contact.lastListenedSeconds = listenedSeconds;
         contact.lastSeconds = nowSeconds;
         contact.aheadSeconds = itsSeconds - nowSeconds;
+    }
+
+    private long listenedSeconds(long nowSeconds) {
+        long gap = nowSeconds - heardSeconds;
+        return listenedSeconds + (gap > SILENCE_SECONDS ? 0 : gap);
     }
 
     /** Whether enough of those that are believed are there, and agree about the time. */
@@ -98,20 +121,20 @@ final class Presence {
         if (contact == null) {
             return true;
         }
-        long silence = nowSeconds - contact.lastSeconds;
-        long silent = contact.silentSeconds + (silence > SILENCE_SECONDS ? silence : 0);
-        return silent * MOSTLY <= nowSeconds - contact.firstSeconds;
+        long listened = listenedSeconds(nowSeconds);
+        return contact.silentSeconds(listened) * MOSTLY <= listened - contact.firstListenedSeconds;
     }
 
     /** Those who were there for at least 99 % of the time since this peer knows them, and are now; the longest known first. */
     List<PeerId> reliable(long nowSeconds) {
         record Known(PeerId peer, long firstSeconds) {}
         List<Known> reliable = new ArrayList<>();
+        long listened = listenedSeconds(nowSeconds);
         contacts.forEach((peer, contact) -> {
             if (!misses.containsKey(peer)
                     && nowSeconds - contact.lastSeconds <= SILENCE_SECONDS
-                    && contact.silentSeconds * 100 <= nowSeconds - contact.firstSeconds) {
-                reliable.add(new Known(peer, contact.firstSeconds));
+                    && contact.silentSeconds * 100 <= listened - contact.firstListenedSeconds) {
+                reliable.add(new Known(peer, contact.firstListenedSeconds));
             }
         });
         reliable.sort(Comparator.comparingLong(Known::firstSeconds).thenComparing(Known::peer));

@@ -1,0 +1,55 @@
+package io.omerta.protocol.money.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Neighbours are judged by the time in which this peer could hear them. */
+class PresenceTest {
+    private static final long HOUR = 3_600;
+    private static final PeerId SELF = peer(0);
+    private static final List<PeerId> FIVE =
+            IntStream.rangeClosed(1, 5).mapToObj(PresenceTest::peer).toList();
+
+    private final Presence presence = new Presence();
+    private long now = 1_000_000;
+
+    private static PeerId peer(int number) {
+        return PeerId.of(Hash.ofWords(0, 0, 0, number).toByteArray());
+    }
+
+    private void hear(List<PeerId> neighbours, long hours) {
+        for (long until = now + hours * HOUR; now < until; now += 60) {
+            neighbours.forEach(neighbour -> presence.heard(neighbour, now, now));
+        }
+    }
+
+    @Test
+    void aPeersOwnSleepIsNotTheSilenceOfItsNeighbours() {
+        hear(FIVE, 8);
+        now += 8 * HOUR;
+        assertFalse(presence.isThere(FIVE.get(0), now));
+        assertEquals(FIVE, presence.candidates(SELF, FIVE, now), "before anybody is heard again");
+        hear(FIVE, 8);
+        assertEquals(FIVE, presence.reliable(now));
+        assertEquals(FIVE, presence.candidates(SELF, List.of(), now));
+    }
+
+    @Test
+    void aPeersOwnSleepDoesNotMakeUpForTheSilenceOfANeighbour() {
+        hear(FIVE, 4);
+        hear(FIVE.subList(1, 5), 1);
+        now += 200 * HOUR;
+        hear(FIVE, 4);
+        assertEquals(FIVE.subList(1, 5), presence.reliable(now));
+        assertFalse(presence.isMostlyThere(FIVE.get(0), now), "away for one hour of nine");
+        hear(FIVE, 2);
+        assertTrue(presence.isMostlyThere(FIVE.get(0), now));
+    }
+}
