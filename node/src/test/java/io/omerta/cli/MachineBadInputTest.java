@@ -65,8 +65,7 @@ class MachineBadInputTest {
         consumer = folder.resolve("node-1");
         mount(provider);
         devnet = Devnet.found(folder, Devnet.NODES_MIN);
-        config = Files.readString(provider.resolve("omerta.yaml"))
-                .replace("kind: process, count: 1000, price: 2", OFFER);
+        config = Files.readString(provider.resolve("omerta.yaml")).replace("kind: process, price: 2", OFFER);
         Files.writeString(provider.resolve("omerta.yaml"), config);
         // No machine comes up here, so none would show that KVM boots nothing, and each would wait for it.
         Files.writeString(

@@ -15,6 +15,7 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.network.session.SessionFounding;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStreams;
@@ -74,9 +75,6 @@ public final class ComparedScenario {
             throw new InvalidInputException(
                     file
                             + ": live nodes run the protocol as it is shipped; leave out workload.changes and workload.metered.without");
-        } else if (!scenario.variants().isEmpty() || scenario.swarm() != null) {
-            throw new InvalidInputException(
-                    file + ": live nodes live through one scenario; leave out variants and swarm");
         } else if (durationNanos == null) {
             throw new InvalidInputException(file + ": live nodes never fall silent; give the scenario a duration");
         }
@@ -100,6 +98,10 @@ public final class ComparedScenario {
      * @param log takes the warnings of the nodes
      */
     public SessionComparison run(Path folder, PrintStream log) throws IOException, InterruptedException {
+        if (!scenario.variants().isEmpty() || scenario.swarm() != null) {
+            log.println(
+                    Warnings.note("variants and swarm are left out: the scenario is compared as it is without them"));
+        }
         List<SimulatedSessions> simulated = new ArrayList<>();
         for (int luck = 0; luck < RUNS; luck++) {
             simulated.add(simulated(luck));

@@ -7,17 +7,22 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The values of all keys, given or not. Immutable. */
 public final class NodeConfig {
     private final Map<ConfigKey<?>, Object> values;
+    private final Set<ConfigKey<?>> givenKeys;
 
-    private NodeConfig(Map<ConfigKey<?>, Object> values) {
+    private NodeConfig(Map<ConfigKey<?>, Object> values, Set<ConfigKey<?>> givenKeys) {
         this.values = values;
+        this.givenKeys = givenKeys;
     }
 
     /** What holds if nothing is given. */
@@ -49,6 +54,9 @@ public final class NodeConfig {
     static NodeConfig read(String file, String content) {
         Map<String, YamlValues.Given> given = new LinkedHashMap<>(YamlValues.read(file, content));
         Map<ConfigKey<?>, Object> values = new LinkedHashMap<>();
+        Set<ConfigKey<?>> givenKeys = ConfigKey.all().stream()
+                .filter(key -> given.containsKey(key.path()))
+                .collect(Collectors.toSet());
         List<String> problems = new ArrayList<>();
         for (ConfigKey<?> key : ConfigKey.all()) {
             YamlValues.Given value = given.remove(key.path());
@@ -64,7 +72,7 @@ public final class NodeConfig {
         if (!problems.isEmpty()) {
             throw new InvalidConfigException(String.join("\n", problems));
         }
-        return new NodeConfig(values);
+        return new NodeConfig(values, givenKeys);
     }
 
     private static String unknown(String file, String path, YamlValues.Given value) {
@@ -79,18 +87,29 @@ public final class NodeConfig {
         return (T) Objects.requireNonNull(values.get(key));
     }
 
+    /** Whether somebody has said what a key's value is, be it the initial one. */
+    public boolean isGiven(ConfigKey<?> key) {
+        return givenKeys.contains(key);
+    }
+
     /** This configuration with another value for one key. */
     public <T> NodeConfig with(ConfigKey<T> key, T value) {
         Map<ConfigKey<?>, Object> other = new LinkedHashMap<>(values);
         other.put(key, value);
-        return new NodeConfig(other);
+        Set<ConfigKey<?>> keys = new HashSet<>(givenKeys);
+        keys.add(key);
+        return new NodeConfig(other, keys);
     }
 
     /** This configuration with the values of another one for the keys that a running node can take. */
     public NodeConfig reloaded(NodeConfig other) {
         Map<ConfigKey<?>, Object> all = new LinkedHashMap<>(values);
         all.replaceAll((key, value) -> key.reloadable() ? Objects.requireNonNull(other.values.get(key)) : value);
-        return new NodeConfig(all);
+        return new NodeConfig(
+                all,
+                values.keySet().stream()
+                        .filter(key -> (key.reloadable() ? other : this).isGiven(key))
+                        .collect(Collectors.toSet()));
     }
 
     /** The keys whose values differ, and which a running node cannot take. */

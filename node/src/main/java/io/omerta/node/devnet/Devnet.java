@@ -47,7 +47,7 @@ public final class Devnet implements AutoCloseable {
             """
             listen: {address: 127.0.0.1, port: 0}
             recording: {enabled: true}
-            machines: {kind: process, count: 1000, price: 2}
+            machines: {kind: process, price: 2}
             admin: {http: off}
             log: {level: warn}
             start: {listen: 0}
@@ -86,7 +86,7 @@ public final class Devnet implements AutoCloseable {
                 folder,
                 nodes,
                 EAGER.replace(
-                        "{kind: process, count: 1000, price: 2}",
+                        "{kind: process, price: 2}",
                         "{kind: qemu, count: 2, memory: 512 MiB, price: 2, names: \"" + names + "\"}"));
     }
 

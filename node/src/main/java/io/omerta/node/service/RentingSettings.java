@@ -35,8 +35,10 @@ final class RentingSettings {
     }
 
     static OfferTerms offered(NodeConfig config) {
+        // The initial count is meant for virtual machines; a network for tests has many sessions at once.
+        boolean unbounded = kind(config) == Office.Kind.PROCESS && !config.isGiven(ConfigKey.MACHINES_COUNT);
         return new OfferTerms(
-                config.get(ConfigKey.MACHINES_COUNT),
+                unbounded ? Integer.MAX_VALUE : config.get(ConfigKey.MACHINES_COUNT),
                 new MachineSize(
                         config.get(ConfigKey.MACHINES_CPUS),
                         config.get(ConfigKey.MACHINES_MEMORY),

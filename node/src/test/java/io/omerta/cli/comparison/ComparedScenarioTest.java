@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.InvalidInputException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,9 +41,11 @@ class ComparedScenarioTest {
 
     @Test
     void aSessionComesToTheSameOnLiveNodesAndInTheSimulator() throws Exception {
-        ComparedScenario scenario = ComparedScenario.load(file(TOO_FEW));
-        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
-        SessionComparison comparison = scenario.run(Files.createDirectory(temporary.resolve("nodes")), nowhere);
+        ComparedScenario scenario = ComparedScenario.load(file(TOO_FEW + "variants: [{name: one}, {name: other}]\n"));
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        PrintStream log = new PrintStream(said, true, StandardCharsets.UTF_8);
+        SessionComparison comparison = scenario.run(Files.createDirectory(temporary.resolve("nodes")), log);
+        assertTrue(said.toString(StandardCharsets.UTF_8).startsWith("Warning: variants and swarm are left out"));
         assertEquals(1, comparison.sessions().size());
         SessionComparison.Session session = comparison.sessions().get(0);
         assertEquals(List.of(), session.otherOutcomes());
@@ -93,8 +95,6 @@ class ComparedScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-            1 | 'variants: [{name: few}, {name: more, set: {network.nodes: 4}}]'                    | variants
-            1 | 'swarm: {vary: [{key: network.nodes, values: [3, 4]}]}'                             | swarm
             1 | '  changes: [{transaction: "00", replace: free_funds < amount, with: free_funds < 0}]' | workload.changes
             2 | '  metered: {without: [hour]}'                                                      | workload.metered.without
             """)
