@@ -308,7 +308,9 @@ public final class SettledIncomes implements Incomes {
 
     /** The open locks of the session that a block names. */
     private List<EscrowReader.Lock> named(Block block) {
-        Value session = block.body().get("session_id");
+        if (!(block.body().get("session_id") instanceof Hash session)) {
+            return List.of();
+        }
         return open.values().stream()
                 .filter(lock -> lock.session().equals(session))
                 .toList();

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ final class Corrections {
         long micros = entry.micros();
         if (last != null
                 && settledAt != null
-                && settledAt.equals(last.settledAt())
+                && Objects.equals(settledAt, last.settledAt())
                 && last.entry().kind() == entry.kind()) {
             micros += all.removeLast().entry().micros();
         }
