@@ -1,5 +1,6 @@
 package io.omerta.node.config;
 
+import io.omerta.node.machine.MachineSize;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -10,11 +11,6 @@ import java.util.Optional;
 final class Offering {
     private static final int COUNT_MAX = 1_000;
     private static final int HOURS_MAX = 24;
-
-    // The sizes that a machine can have.
-    private static final long MEMORY_BYTES_MIN = 128L << 20;
-    private static final long DISK_BYTES_MIN = 64L << 20;
-    private static final long DISK_BYTES_MAX = 16L << 40;
 
     private Offering() {}
 
@@ -35,7 +31,7 @@ final class Offering {
 
     static long memory(String text) {
         long bytes = Quantity.bytes(text);
-        if (bytes < MEMORY_BYTES_MIN) {
+        if (bytes < MachineSize.MEMORY_BYTES_MIN) {
             throw new IllegalArgumentException("a machine has at least 128 MiB");
         }
         return bytes;
@@ -44,7 +40,7 @@ final class Offering {
     /** 0 for none. */
     static long disk(String text) {
         long bytes = text.equals("none") ? 0 : Quantity.bytes(text);
-        if (bytes != 0 && (bytes < DISK_BYTES_MIN || bytes > DISK_BYTES_MAX)) {
+        if (bytes != 0 && (bytes < MachineSize.SCRATCH_BYTES_MIN || bytes > MachineSize.SCRATCH_BYTES_MAX)) {
             throw new IllegalArgumentException("it is none, or 64 MiB to 16384 GiB");
         }
         return bytes;

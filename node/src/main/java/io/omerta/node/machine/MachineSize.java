@@ -19,8 +19,8 @@ public record MachineSize(int cpus, long memoryBytes, long scratchBytes) {
     /** Less does not boot. */
     public static final long MEMORY_BYTES_MIN = 128 * MEBIBYTE;
 
-    static final long SCRATCH_BYTES_MIN = 64 * MEBIBYTE;
-    static final long SCRATCH_BYTES_MAX = 16L << 40;
+    public static final long SCRATCH_BYTES_MIN = 64 * MEBIBYTE;
+    public static final long SCRATCH_BYTES_MAX = 16L << 40;
 
     public MachineSize {
         if (cpus < 1 || memoryBytes < MEMORY_BYTES_MIN) {
