@@ -181,6 +181,31 @@ public final class Books {
         }
     }
 
+    /** Where a lock has had its hours and still does not count: 1 for {@link #own}, 2 for {@link #firm}, or their sum. */
+    public int uncovered(Hash id) {
+        HeardLock lock = records.known(id);
+        return lock == null ? 0 : (lock.afterHour.isUncovered() ? 1 : 0) | (lock.firm.isUncovered() ? 2 : 0);
+    }
+
+    /**
+     * Keeps a lock from counting where it was {@link #uncovered} in an earlier life, until {@link #resume}. Forgotten income is there
+     * from the beginning of this life, and would cover it together with money that was taken before that income came.
+     */
+    public void bar(Hash id, long uncovered) {
+        HeardLock lock = records.known(id);
+        if (lock != null) {
+            lock.afterHour.barred = (uncovered & 1) != 0;
+            lock.firm.barred = (uncovered & 2) != 0;
+        }
+    }
+
+    /** This life has heard all that an earlier one had settled by a time. */
+    public void resume(long settledSeconds) {
+        settleUntil(settledSeconds);
+        own.unbar();
+        firm.unbar();
+    }
+
     private long heardAt(long seconds) {
         settleUntil(seconds - 1);
         heardSeconds = Math.max(heardSeconds, Math.max(seconds, records.settledSeconds + 1));

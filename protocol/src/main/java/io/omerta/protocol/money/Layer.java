@@ -111,6 +111,17 @@ final class Layer extends Settling {
         settle();
     }
 
+    /** Locks that were barred count from now on like all others. */
+    void unbar() {
+        for (HeardLock lock : records.locks.values()) {
+            if (standing(lock).barred) {
+                standing(lock).barred = false;
+                changed(records.account(lock.known().account()));
+            }
+        }
+        settle();
+    }
+
     private void raisePaid(HeardLock lock, Standing standing, long worthMicros) {
         long micros = standing.adopted ? Math.min(worthMicros, standing.capMicros) : worthMicros;
         long more = micros - standing.paidMicros;
@@ -166,6 +177,11 @@ final class Layer extends Settling {
     @Override
     boolean counts(HeardLock lock) {
         return standing(lock).counts;
+    }
+
+    @Override
+    boolean isBarred(HeardLock lock) {
+        return standing(lock).barred;
     }
 
     @Override

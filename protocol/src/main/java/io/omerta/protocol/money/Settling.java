@@ -34,6 +34,11 @@ abstract class Settling implements Settled {
 
     abstract void add(HeardLock lock);
 
+    /** Whether it must not count for the time being, even if it is covered. */
+    boolean isBarred(HeardLock lock) {
+        return false;
+    }
+
     /** Told of each lock that stands and is not covered. */
     void uncovered(HeardLock lock) {}
 
@@ -56,7 +61,7 @@ abstract class Settling implements Settled {
             return null;
         }
         for (HeardLock lock = account.after(balance.last); lock != null; lock = lock.rival) {
-            if (lock.isWhole() && stands(lock)) {
+            if (lock.isWhole() && stands(lock) && !isBarred(lock)) {
                 if (plus(balance.freeMicros, -cost(lock)) >= 0 || !records.terms.has(MoneyRule.COVER)) {
                     return lock;
                 }

@@ -14,6 +14,13 @@ final class Standing {
     /** Others have told some of this. */
     boolean adopted;
 
+    /** It was not covered when an earlier life ended, and this one has not come that far yet. */
+    boolean barred;
+
     long paidMicros;
     long capMicros;
+
+    boolean isUncovered() {
+        return quiet && !counts;
+    }
 }

@@ -68,7 +68,11 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         /** How much of that is in the account as it is opened. */
         WAS_CARRIED,
         /** A lock of or for this peer belongs to a session: the bytes of both hashes. */
-        BOUND
+        BOUND,
+        /** The lock of this hash was not covered when the checkpoint was made: 1 after one hour, 2 after two, or their sum. */
+        UNCOVERED,
+        /** Ends a checkpoint with such locks; the books were settled up to then. */
+        RESUMED
     }
 
     static final ByteString NOTHING = ByteString.of(new byte[0]);

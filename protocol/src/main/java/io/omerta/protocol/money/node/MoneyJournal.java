@@ -5,6 +5,7 @@ import io.omerta.protocol.money.Opening;
 import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,6 +59,12 @@ final class MoneyJournal {
             case KEPT, BEGUN, WITNESSED, CLOSED -> promises.restore(entry);
             case ADOPTED, CORRECTED -> node.catchingUp().restore(entry);
             case CARRIED, WAS_CARRIED -> carrying.take(entry);
+            case UNCOVERED -> {
+                if (entry.statement().length() == Hash.BYTES) {
+                    node.books().bar(Hash.of(entry.statement().toByteArray()), entry.micros());
+                }
+            }
+            case RESUMED -> node.books().resume(entry.seconds());
             case BOUND -> lockSessions.restore(entry);
             case ASLEEP, AWAKE, ALIVE -> wakefulness.restore(entry);
             default -> node.dealings().restore(entry);
@@ -76,6 +83,11 @@ final class MoneyJournal {
                         .orElse(0L);
                 entries.add(
                         new MoneyEntry(Kind.HEARD, on.heardSeconds, ByteString.of(on.statement), backing, List.of()));
+                int uncovered = node.books().uncovered(on.lock.id());
+                if (uncovered != 0) {
+                    ByteString id = ByteString.of(on.lock.id().toByteArray());
+                    entries.add(new MoneyEntry(Kind.UNCOVERED, on.heardSeconds, id, uncovered, List.of()));
+                }
                 on.claims.forEach(claim ->
                         entries.add(MoneyEntry.of(Kind.HEARD, claim.heardSeconds(), ByteString.of(claim.statement()))));
                 entries.addAll(on.adopted);
@@ -88,6 +100,9 @@ final class MoneyJournal {
         entries.addAll(node.catchingUp().checkpoint());
         entries.addAll(carrying.checkpoint());
         entries.addAll(lockSessions.checkpoint());
+        if (entries.stream().anyMatch(entry -> entry.kind() == Kind.UNCOVERED)) {
+            entries.add(MoneyEntry.of(Kind.RESUMED, node.books().settledSeconds(), MoneyEntry.NOTHING));
+        }
         List<byte[]> journal = new ArrayList<>();
         for (Opening opening : node.books().openings()) {
             ByteString encoded = ByteString.of(OpeningForm.CODEC.encode(opening));

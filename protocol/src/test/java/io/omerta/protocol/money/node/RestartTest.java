@@ -25,11 +25,12 @@ class RestartTest {
     private final MoneyMesh mesh = new MoneyMesh(7, 7);
     private final MoneyMesh.Node sleeper = mesh.nodes.get(6);
 
+    /** In the last four, income that is forgotten would cover a lock together with money that was taken before it came. */
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("omerta.money.restarts", 6));
+        return LongStream.concat(
+                LongStream.rangeClosed(1, Long.getLong("omerta.money.restarts", 6)), LongStream.of(22, 31, 42, 50));
     }
 
-    /** More seeds find the limit that money.md names under "What is stored": 22, 31, 42 and 50 of the first 60. */
     @ParameterizedTest
     @MethodSource("seeds")
     void aRestartChangesNoBalance(long seed) {
