@@ -123,8 +123,10 @@ final class Gate {
 
     private void renewSecret(long now) {
         if (now >= secretUntil) {
-            lastSecret = secret;
-            secret = context.randomBytes(COOKIE_BYTES);
+            byte[] next = context.randomBytes(COOKIE_BYTES);
+            // After a quiet time the secret is too old to be the last one.
+            lastSecret = now - secretUntil < SECRET_LIFETIME_NANOS ? secret : next;
+            secret = next;
             secretUntil = now + SECRET_LIFETIME_NANOS;
         }
     }

@@ -212,15 +212,22 @@ class AttackTest {
         assertTrue(taken <= 81 * MILLI, "an honest node waited " + taken / MILLI + " ms"); // one round trip more
     }
 
-    @Test
-    void aCookieIsOfNoUseAtAnotherAddress() {
-        MeshSettings strained = new MeshSettings(List.of(), 64, 1024, 1024, 4, 1000, 1452);
-        SimulatedNode busy = SimulatedNode.at(network, 5, SimulatedNode.NETWORK, strained);
+    private SimulatedNode strained() {
+        return SimulatedNode.at(
+                network, 5, SimulatedNode.NETWORK, new MeshSettings(List.of(), 64, 1024, 1024, 4, 1000, 1452));
+    }
+
+    private void flood(SimulatedNode busy) {
         for (int i = 0; i < 3; i++) {
             network.inject(SimulatedNetwork.address("198.18.0.1", 1 + i), busy.address, hello(20 + i, ATTACKER));
         }
+    }
+
+    /** The hello with a cookie that an honest node has made; it has not arrived. */
+    private byte[] helloWithCookie(SimulatedNode honest, SimulatedNode busy) {
+        flood(busy);
         network.runFor(21 * MILLI);
-        SimulatedNode honest = SimulatedNode.at(network, 7).knows(busy);
+        honest.knows(busy);
         network.runFor(45 * MILLI);
         network.plug(busy.address, false); // the hello with the cookie is intercepted
         network.runFor(20 * MILLI);
@@ -231,6 +238,27 @@ class AttackTest {
                 .orElseThrow()
                 .content();
         assertFalse(Arrays.equals(new byte[16], 0, 16, hello, hello.length - 16, hello.length), "it has no cookie");
+        return hello;
+    }
+
+    @Test
+    void aCookieEndsThoughNobodyHasComeSince() {
+        SimulatedNode busy = strained();
+        SimulatedNode honest = SimulatedNode.at(network, 7);
+        byte[] hello = helloWithCookie(honest, busy);
+        network.plug(honest.address, false);
+        network.runFor(241_000 * MILLI);
+        flood(busy);
+        network.inject(honest.address, busy.address, hello);
+        network.runFor(25 * MILLI);
+        assertEquals(Datagram.COOKIE, lastAnswerTo(honest.address));
+    }
+
+    @Test
+    void aCookieIsOfNoUseAtAnotherAddress() {
+        SimulatedNode busy = strained();
+        SimulatedNode honest = SimulatedNode.at(network, 7);
+        byte[] hello = helloWithCookie(honest, busy);
         network.inject(ATTACKER, busy.address, hello);
         network.runFor(25 * MILLI);
         assertEquals(Datagram.COOKIE, lastAnswerTo(ATTACKER));
