@@ -79,6 +79,9 @@ final class ParameterDeclarations {
                 parameter.value() instanceof Expression.NameReference reference ? named(reference) : number(parameter);
         Typed value = typed.orElse(new Typed(Type.Special.UNKNOWN, Value.Absent.INSTANCE));
         Name unit = parameter.unit();
+        if (unit != null && parameter.value() instanceof Expression.NameReference other) {
+            doubt(unit, models.get(other.name()));
+        }
         return new ParameterModel(
                 parameter.name().text(),
                 value.type(),
@@ -89,6 +92,23 @@ final class ParameterDeclarations {
                 parameter.value() instanceof Expression.NameReference other && models.containsKey(other.name())
                         ? other.name()
                         : "");
+    }
+
+    /** A unit of time after the name of a parameter converts nothing, which matters if that has another one. */
+    private void doubt(Name unit, @Nullable ParameterModel named) {
+        BigDecimal millis = TimeUnits.millisByName().get(unit.text());
+        if (named == null || named.type() == Type.Special.UNKNOWN || millis == null) {
+            return;
+        }
+        BigDecimal theirs = TimeUnits.millisByName().get(named.unit());
+        if (named.type() != Type.Scalar.DURATION || (theirs != null && theirs.compareTo(millis) != 0)) {
+            log.add(Diagnostic.of(
+                            Code.W03,
+                            unit.span(),
+                            "`" + unit + "` converts nothing: this parameter is whatever `" + named.name()
+                                    + "` is; give the unit there and none here, or write a number")
+                    .withRelated(named.span(), "declared here"));
+        }
     }
 
     private Optional<Typed> named(Expression.NameReference reference) {

@@ -22,6 +22,7 @@ public final class Lexer {
     private final String text;
     private final List<Token> tokens = new ArrayList<>();
     private final List<Comment> comments = new ArrayList<>();
+    private final List<DoubleSlashes> slashes = new ArrayList<>();
     private final DiagnosticLog diagnostics = new DiagnosticLog();
     private int offset;
     private int lineStart;
@@ -59,6 +60,7 @@ public final class Lexer {
             }
         }
         add(TokenKind.END, offset, false);
+        DoubleSlashes.tell(slashes, tokens, diagnostics);
     }
 
     private void comment() {
@@ -124,9 +126,11 @@ public final class Lexer {
     private void punctuation() {
         if (text.startsWith("//", offset)) {
             int end = endOfLine();
-            Span slashes = source.span(offset, offset + 2);
-            diagnostics.add(Diagnostic.of(Code.S01, slashes, "a comment begins with `#`")
-                    .withFix(Fix.replace("write `#`", slashes, "#")));
+            Token before = tokens.isEmpty() ? null : tokens.get(tokens.size() - 1);
+            slashes.add(new DoubleSlashes(
+                    source.span(offset, offset + 2),
+                    before == null || before.span().end() <= lineStart ? null : before.kind(),
+                    text.substring(offset + 2, end).strip()));
             offset = end;
             return;
         }

@@ -118,6 +118,16 @@ class TypeCodesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"LIMIT", "WAIT"})
+    void w03DoubtsAUnitThatConvertsNothing(String named) {
+        Example.of(Example.Place.FILE, "parameters ( X = " + named + " «days» )")
+                .assertTold(
+                        Code.W03,
+                        "`days` converts nothing: this parameter is whatever `" + named
+                                + "` is; give the unit there and none here, or write a number");
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '$',

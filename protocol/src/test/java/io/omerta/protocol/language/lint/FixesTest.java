@@ -17,6 +17,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FixesTest {
     private static final Function<Source, List<Diagnostic>> SYNTAX =
@@ -47,6 +48,27 @@ class FixesTest {
         assertEquals("struct S (a uint b uint)", fix("struct S (a:uint,b:uint)", SYNTAX));
         assertEquals("invariant I (f({a 1}))", fix("invariant I (f({a=1}))", SYNTAX));
         assertEquals("enum Answer (YES NO)", fix("enum Answer (YES, NO,)", SYNTAX));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"a // 2", "a//b", "(a + 1) // LIMIT", "a // -b", "a // (b + 1)", "7 // min(a, b)", "a // m.n"})
+    void slashesThatMayDivideAreLeftToTheAuthor(String quotient) {
+        String file = "function f(a int, b int) -> int (\n  RETURN " + quotient + "\n)\n";
+
+        assertEquals(file, fix(file, SYNTAX));
+        assertEquals(
+                List.of("`//` is not used: a comment begins with `#`, and a division is `/`"),
+                SYNTAX.apply(Source.of("x.omt", file)).stream()
+                        .map(Diagnostic::message)
+                        .toList());
+    }
+
+    @Test
+    void slashesThatCannotDivideBeginAComment() {
+        String file = "function f(a int) -> int ( // 2 cases\n  // a comes first\n  RETURN a // Nothing else.\n)\n";
+
+        assertEquals(file.replace("//", "#"), fix(file, SYNTAX));
     }
 
     @Test
