@@ -12,6 +12,7 @@ import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntUnaryOperator;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.axis.Axis;
 import org.jfree.chart.plot.CategoryPlot;
@@ -60,11 +61,23 @@ final class ChartStyle {
         return String.format(Locale.ROOT, "#%06x", colour.getRGB() & 0xFFFFFF);
     }
 
+    /** The second round of the palette is lighter and the third darker, as bars and areas have no dashes. */
     static Color colour(int series) {
-        return PALETTE.get(series % PALETTE.size());
+        Color pure = PALETTE.get(series % PALETTE.size());
+        return switch (series / PALETTE.size() % 3) {
+            case 1 -> mixed(pure, 255, 45);
+            case 2 -> mixed(pure, 0, 40);
+            default -> pure;
+        };
     }
 
-    /** Solid for the first round of the palette; dashed where colours repeat. */
+    private static Color mixed(Color colour, int grey, int percent) {
+        IntUnaryOperator mix = channel -> channel + (grey - channel) * percent / 100;
+        return new Color(
+                mix.applyAsInt(colour.getRed()), mix.applyAsInt(colour.getGreen()), mix.applyAsInt(colour.getBlue()));
+    }
+
+    /** Solid for the first round of the palette; dashed where hues repeat. */
     static BasicStroke lineStroke(int series) {
         int round = series / PALETTE.size();
         return round == 0 ? LINE : dashed(round - 1, 2f);

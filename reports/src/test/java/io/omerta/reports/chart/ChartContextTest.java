@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.sim.record.Chart;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class ChartContextTest {
@@ -40,6 +41,13 @@ final class ChartContextTest {
                 new double[][] {values},
                 new double[0][],
                 new double[0][]);
+    }
+
+    @Test
+    void twentyOneSeriesHaveAColourEach() {
+        assertEquals(
+                21,
+                IntStream.range(0, 21).mapToObj(ChartStyle::colour).distinct().count());
     }
 
     private static Chart.Lines lines(double[] y, String... names) {
