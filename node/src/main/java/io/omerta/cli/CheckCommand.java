@@ -180,7 +180,7 @@ final class CheckCommand implements Callable<Integer> {
         return arguments;
     }
 
-    private CliExit replay(Path file) {
+    private CliExit replay(Path file) throws JsonProcessingException {
         CommandSpec explored = CommandSpec.forAnnotatedObject(new CheckOptions());
         for (OptionSpec typed : spec.commandLine().getParseResult().matchedOptions()) {
             if (explored.findOption(typed.longestName()) != null) {
@@ -196,11 +196,16 @@ final class CheckCommand implements Callable<Integer> {
         } catch (IllegalArgumentException impossible) {
             throw new InvalidInputException(file + ": error: " + impossible.getMessage(), impossible);
         }
-        if (again == null) {
+        if (json) {
+            new CheckText(terminal).json(again);
+        } else if (again == null) {
             terminal.out().println(before.file() + ": after these moves every property holds");
+        } else {
+            new CheckText(terminal).print(again);
+        }
+        if (again == null) {
             return CliExit.HELD;
         }
-        new CheckText(terminal).print(again);
         if (trace != null && out != null) {
             writeTrace(out, told(terminal, file).run());
         }

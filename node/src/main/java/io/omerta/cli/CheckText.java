@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** What {@code omerta check} prints. */
 final class CheckText {
@@ -105,15 +106,30 @@ final class CheckText {
         fields.put("complete", report.complete());
         fields.put("properties", report.properties());
         fields.put("unseen_deadlines", report.unseenDeadlines());
-        Counterexample counterexample = report.counterexample();
+        add(report.counterexample(), fields);
+        fields.put("unreached", report.unreached());
+        fields.put("notices", report.notices());
+        print(fields);
+    }
+
+    /** @param replayed null if every property holds after the moves */
+    void json(@Nullable Counterexample replayed) throws JsonProcessingException {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("verdict", replayed == null ? "held" : "violated");
+        add(replayed, fields);
+        print(fields);
+    }
+
+    private static void add(@Nullable Counterexample counterexample, Map<String, Object> fields) {
         if (counterexample != null) {
             fields.put("violated", counterexample.violation().property());
             fields.put("detail", counterexample.violation().detail());
             fields.put("moves", counterexample.moves());
             fields.put("chart", counterexample.chart());
         }
-        fields.put("unreached", report.unreached());
-        fields.put("notices", report.notices());
+    }
+
+    private void print(Map<String, Object> fields) throws JsonProcessingException {
         terminal.out()
                 .println(JsonMapper.builder()
                         .build()

@@ -13,7 +13,9 @@ import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.recording.Replay;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.Warnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -118,9 +120,11 @@ final class DevnetCommand implements Callable<Integer> {
         if (!(ScenarioLoader.load(faults, List.of()).subject() instanceof Subject.Mesh)) {
             throw new InvalidInputException(faults + ": this scenario has no network, and hence no faults of one");
         }
-        Subject.Mesh mesh =
-                ScenarioLoader.load(faults, List.of("network.nodes=" + nodes)).mesh();
-        SimulatedWay way = new SimulatedWay(mesh, seed);
+        Scenario scenario = ScenarioLoader.load(faults, List.of("network.nodes=" + nodes));
+        if (!scenario.variants().isEmpty() || scenario.swarm() != null) {
+            terminal.err().println(Warnings.note("variants and swarm are left out: the faults are those without them"));
+        }
+        SimulatedWay way = new SimulatedWay(scenario.mesh(), seed);
         way.begin(0);
         return FaultProxy.open(nodes, way);
     }

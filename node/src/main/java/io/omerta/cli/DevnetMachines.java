@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -123,15 +124,15 @@ final class DevnetMachines {
         }
     }
 
-    private static String output(MachineSsh ssh, String line) throws IOException, InterruptedException {
+    private static String output(MachineSsh ssh, String line) throws IOException {
         Process process = new ProcessBuilder(ssh.command(false, List.of(line)))
                 .redirectErrorStream(true)
                 .start();
         process.getOutputStream().close();
+        // Reading ends with the process.
+        CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES).execute(process.toHandle()::destroyForcibly);
         try (InputStream output = process.getInputStream()) {
-            String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
-            process.waitFor(1, TimeUnit.MINUTES);
-            return text;
+            return new String(output.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

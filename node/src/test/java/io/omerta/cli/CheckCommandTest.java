@@ -180,6 +180,24 @@ class CheckCommandTest {
     }
 
     @Test
+    void aReplayPrintsJsonIfAsked() throws JsonProcessingException {
+        assertEquals(1, check(file(FORGETFUL), "--out", folder.toString(), "--json"));
+        JsonNode found = new JsonMapper().readTree(transcript.out());
+        String written = folder.resolve("counterexample.txt").toString();
+
+        assertEquals(1, check("--replay", written, "--json"));
+        JsonNode again = new JsonMapper().readTree(transcript.out());
+        for (String field : List.of("verdict", "violated", "detail", "moves", "chart")) {
+            assertEquals(found.required(field), again.get(field), field);
+        }
+        file(SmallProtocol.CLEAN);
+        assertEquals(0, check("--replay", written, "--json"));
+        assertEquals(
+                "{\"verdict\":\"held\"}",
+                new JsonMapper().readTree(transcript.out()).toString());
+    }
+
+    @Test
     void aFileThatIsNoCounterexampleIsRefused() {
         String file = file(SmallProtocol.CLEAN);
         assertEquals(3, check("--replay", file));

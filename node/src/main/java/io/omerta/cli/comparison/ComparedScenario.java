@@ -18,11 +18,13 @@ import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.network.session.SessionFounding;
 import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.workload.SessionsSpec.Metered;
 import io.omerta.sim.random.RandomStreams;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -102,6 +104,10 @@ public final class ComparedScenario {
             log.println(
                     Warnings.note("variants and swarm are left out: the scenario is compared as it is without them"));
         }
+        if (!onlySimulated().isEmpty()) {
+            log.println(Warnings.note("live nodes do not have " + String.join(", ", onlySimulated())
+                    + ": that alone can make them differ; leave it out to compare like with like"));
+        }
         List<SimulatedSessions> simulated = new ArrayList<>();
         for (int luck = 0; luck < RUNS; luck++) {
             simulated.add(simulated(luck));
@@ -129,6 +135,26 @@ public final class ComparedScenario {
             }
         }
         return SessionComparison.of(simulated, tally);
+    }
+
+    /** The keys of the scenario that change what simulated nodes do, and nothing at live ones. */
+    List<String> onlySimulated() {
+        Metered metered = sessions.metered();
+        Map<String, Boolean> isGiven = new LinkedHashMap<>();
+        isGiven.put("wire", !sessions.wire().isNone());
+        isGiven.put("eclipse", sessions.eclipse() != null);
+        isGiven.put("openings_give_way", !sessions.openingsGiveWay());
+        isGiven.put("metered.strangers", !metered.strangers().equals(Metered.USUAL.strangers()));
+        isGiven.put("metered.laptops", !metered.laptops().equals(Metered.USUAL.laptops()));
+        isGiven.put("metered.companions", metered.companions() != Metered.USUAL.companions());
+        isGiven.put("metered.away", metered.absence() != null);
+        isGiven.put("metered.from", metered.fromNanos() != 0);
+        isGiven.put("metered.machines", metered.machines() != null);
+        isGiven.put("metered.job", metered.job() != null);
+        return isGiven.entrySet().stream()
+                .filter(Map.Entry::getValue)
+                .map(key -> "workload." + key.getKey())
+                .toList();
     }
 
     /** One run in the simulator; the first one is the first replication of "omerta run". */

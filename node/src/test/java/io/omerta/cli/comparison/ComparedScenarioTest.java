@@ -54,6 +54,21 @@ class ComparedScenarioTest {
     }
 
     @Test
+    void whatOnlySimulatedNodesHaveIsNamed() throws IOException {
+        String metered = TOO_FEW.replace("schema_version: 1", "schema_version: 2");
+        assertEquals(List.of(), ComparedScenario.load(file(TOO_FEW)).onlySimulated());
+        assertEquals(List.of(), ComparedScenario.load(file(metered)).onlySimulated());
+        assertEquals(
+                List.of("workload.openings_give_way"),
+                ComparedScenario.load(file(TOO_FEW + "  openings_give_way: false\n"))
+                        .onlySimulated());
+        assertEquals(
+                List.of("workload.metered.laptops", "workload.metered.machines"),
+                ComparedScenario.load(file(metered + "  metered: {laptops: {ids: [node_0]}, machines: {boot: 1 s}}\n"))
+                        .onlySimulated());
+    }
+
+    @Test
     void aSessionThatDidNotHappenIsADifference() throws IOException {
         SimulatedSessions simulated = ComparedScenario.load(file(TOO_FEW)).simulated(0);
         SessionTally nothing = new SessionTally(0, List.of(), SessionTally.Transit.WHOLE);
