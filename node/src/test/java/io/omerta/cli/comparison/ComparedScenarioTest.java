@@ -64,7 +64,7 @@ class ComparedScenarioTest {
                         .onlySimulated());
         assertEquals(
                 List.of("workload.metered.laptops", "workload.metered.machines"),
-                ComparedScenario.load(file(metered + "  metered: {laptops: {ids: [node_0]}, machines: {boot: 1 s}}\n"))
+                ComparedScenario.load(file(metered + "  metered: {laptops: {count: 1}, machines: {boot: 1 s}}\n"))
                         .onlySimulated());
     }
 
