@@ -55,6 +55,7 @@ final class Arrivals {
             heard.rival = before.next;
             before.next = heard;
         }
+        account.mayHaveRivals |= heard.rival != null;
         own.open(heard, claimsUntilSeconds);
         firm.open(heard, claimsUntilSeconds);
         return heard;

@@ -374,6 +374,9 @@ public final class Books {
         if (lock == null || !lock.isWhole()) {
             return false;
         }
+        if (!records.account(lock.known().account()).mayHaveRivals) {
+            return true;
+        }
         while (lock != null && !lock.afterHour.counts) {
             if (!lock.afterHour.quiet && isFollowed(lock.known())) {
                 return false;

@@ -48,6 +48,9 @@ final class MoneyAccount {
     @Nullable
     Hash forgotten;
 
+    /** Whether a lock of it has ever followed the same one as another lock; until then nobody need look for rivals. */
+    boolean mayHaveRivals;
+
     MoneyAccount(PeerId name, long grantMicros) {
         this.name = name;
         this.afterHour = new Balance(grantMicros);

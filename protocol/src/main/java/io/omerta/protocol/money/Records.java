@@ -40,11 +40,10 @@ final class Records {
     /** The same lock with the names that the books have already: each takes more room than all else that a lock says. */
     MoneyLock shared(MoneyLock lock, HeardLock heard) {
         MoneyAccount account = account(lock.account());
-        HeardLock last = account.afterHour.last;
-        List<PeerId> witnesses = last != null && last.known().witnesses().equals(lock.witnesses())
-                ? last.known().witnesses()
-                : lock.witnesses();
         HeardLock before = lock.before() == null ? null : locks.get(lock.before());
+        MoneyLock last = before == null ? null : before.lock;
+        List<PeerId> witnesses =
+                last != null && last.witnesses().equals(lock.witnesses()) ? last.witnesses() : lock.witnesses();
         return new MoneyLock(
                 heard.id,
                 account.name,

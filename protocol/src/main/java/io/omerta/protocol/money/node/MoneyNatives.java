@@ -282,21 +282,32 @@ public final class MoneyNatives {
                 .beginning(account));
     }
 
-    /** The locks of an account after one of its own that are known, the oldest first. */
+    /** The first so many locks of an account after one of its own that are known. */
     private List<Struct> line(PeerId account, Hash after, long most) {
-        List<Struct> line = new ArrayList<>();
-        Optional<MoneyLock> next = node.books().lastLock(account);
-        while (next.isPresent() && !next.get().id().equals(after)) {
-            Held on = node.held(next.get().id());
-            if (on == null) {
+        List<Held> line = newest(account, after, Integer.MAX_VALUE);
+        return signed(line.subList(0, (int) Math.min(most, line.size())));
+    }
+
+    /** The last so many of them, the oldest first. */
+    private List<Held> newest(PeerId account, Hash after, int most) {
+        List<Held> line = new ArrayList<>();
+        Hash next = node.books().lastLock(account).map(MoneyLock::id).orElse(null);
+        while (next != null && !next.equals(after) && line.size() < most) {
+            Held on = node.held(next);
+            if (on == null || !node.books().isKnown(next)) {
                 break;
             }
-            node.reader().parse(on.statement).ifPresent(line::add);
-            Hash before = next.get().before();
-            next = before == null ? Optional.empty() : node.books().lock(before);
+            line.add(on);
+            next = on.lock.before();
         }
         Collections.reverse(line);
-        return line.subList(0, (int) Math.min(most, line.size()));
+        return line;
+    }
+
+    private List<Struct> signed(List<Held> locks) {
+        return locks.stream()
+                .flatMap(on -> node.reader().parse(on.statement).stream())
+                .toList();
     }
 
     ValueList ownWords(ValueList locks) {
@@ -388,8 +399,7 @@ public final class MoneyNatives {
         MoneyTerms terms = node.terms();
         long cost = terms.stampMicros() + terms.feeMicros() * witnesses.size();
         // Who makes many locks in a row shows the newest: the others have been heard by now.
-        List<Struct> unheard = line(self, lastFirm(self), Long.MAX_VALUE);
-        List<Struct> line = unheard.subList(Math.max(0, unheard.size() - LINE_MAX), unheard.size());
+        List<Struct> line = signed(newest(self, lastFirm(self), LINE_MAX));
         return Optional.of(Struct.of(
                 MoneyForms.NEXT_LOCK.shape(),
                 lastLock(self),
