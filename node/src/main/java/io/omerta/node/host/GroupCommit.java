@@ -8,7 +8,8 @@ import java.util.function.LongConsumer;
 
 /**
  * Brings entries to the disk on a thread of its own. What is appended while the disk is busy goes there together, with the
- * next sync, so that a slow disk costs time but no throughput.
+ * next sync, so that a slow disk costs time but no throughput. A sync costs more than most inputs do, so the host says when it
+ * wants one.
  */
 final class GroupCommit {
     private final Journal journal;
@@ -17,6 +18,7 @@ final class GroupCommit {
     private final Thread thread;
 
     private List<byte[]> pending = new ArrayList<>();
+    private boolean isWanted;
     private boolean ending;
     private boolean halted;
 
@@ -35,6 +37,11 @@ final class GroupCommit {
 
     synchronized void append(byte[] entry) {
         pending.add(entry);
+    }
+
+    /** Brings all that was appended to the disk, as soon as that is free. */
+    synchronized void write() {
+        isWanted = !pending.isEmpty();
         notifyAll();
     }
 
@@ -78,7 +85,7 @@ final class GroupCommit {
 
     /** All that waits; empty at the end. */
     private synchronized List<byte[]> next() {
-        while (pending.isEmpty() && !ending && !halted) {
+        while (!isWanted && !ending && !halted) {
             try {
                 wait();
             } catch (InterruptedException e) {
@@ -87,6 +94,7 @@ final class GroupCommit {
         }
         List<byte[]> batch = halted ? List.of() : pending;
         pending = new ArrayList<>();
+        isWanted = false;
         return batch;
     }
 }

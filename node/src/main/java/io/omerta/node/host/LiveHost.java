@@ -71,6 +71,7 @@ public final class LiveHost implements AutoCloseable {
     // Of the host's thread alone.
     private final Timers timers = new Timers();
     private final HeldMessages held = new HeldMessages();
+    private final UnaskedEntries unasked = new UnaskedEntries();
     private final Carrier carrier;
     private long appendedEntries;
 
@@ -245,6 +246,12 @@ public final class LiveHost implements AutoCloseable {
                 Inbox.Waiting first = isBehind ? null : inbox.first();
                 Long due = isBehind || phase == Phase.CLOSING ? null : timers.nextDueNanos();
                 long now = setup.clock().elapsedNanos();
+                if (isBehind || phase == Phase.CLOSING) {
+                    unasked.hurry();
+                }
+                if (unasked.take(now)) {
+                    commit.write();
+                }
                 if (due != null && due - now <= 0 && (first == null || due - first.sinceNanos() <= 0)) {
                     long timer = timers.takeNext();
                     return () -> give(new Input.TimerFired(timer));
@@ -253,8 +260,8 @@ public final class LiveHost implements AutoCloseable {
                 } else if (phase == Phase.CLOSING && appendedEntries == durable) {
                     return null;
                 } else {
-                    // Rounded up, or it would wake too early and wait again; 0 is for ever.
-                    long nanos = due == null ? 0 : due - now;
+                    // Rounded up, or it would wake too early and wait again.
+                    long nanos = Math.min(due == null ? Long.MAX_VALUE : due - now, unasked.nanosLeft(now));
                     lock.wait(nanos / NANOS_PER_MILLI, (int) (nanos % NANOS_PER_MILLI));
                 }
             }
@@ -266,6 +273,9 @@ public final class LiveHost implements AutoCloseable {
         Call call = new Call();
         machine.on(setup.clock().wallNanos(), input, call);
         call.over = true;
+        if (input instanceof Input.Command) {
+            unasked.hurry();
+        }
     }
 
     /** What a machine sends to itself takes no way, but comes after the input during which it was sent. */
@@ -322,6 +332,7 @@ public final class LiveHost implements AutoCloseable {
                 reject(Rejection.TOO_MANY_WAITING);
             } else {
                 held.add(appendedEntries, to, payload.clone());
+                unasked.hurry();
             }
         }
 
@@ -356,6 +367,7 @@ public final class LiveHost implements AutoCloseable {
             } else {
                 appendedEntries++;
                 commit.append(entry.clone());
+                unasked.add(setup.clock().elapsedNanos());
             }
         }
 

@@ -17,7 +17,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What a live host does beyond the contract of all hosts. */
 class LiveHostTest {
@@ -28,6 +30,10 @@ class LiveHostTest {
     private final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
 
     private LiveHost start(Journal journal, int inputsMax, Machine machine) {
+        return start(journal, HostClock.system(), inputsMax, machine);
+    }
+
+    private LiveHost start(Journal journal, HostClock clock, int inputsMax, Machine machine) {
         Carrier carrier = new Carrier() {
             @Override
             public boolean isPeer(int to) {
@@ -51,8 +57,7 @@ class LiveHostTest {
             }
         };
         return LiveHost.start(
-                new LiveHost.Setup(
-                        "test", 0, HostLimits.DEFAULT, inputsMax, 100, HostClock.system(), journal, carrier, listener),
+                new LiveHost.Setup("test", 0, HostLimits.DEFAULT, inputsMax, 100, clock, journal, carrier, listener),
                 machine);
     }
 
@@ -73,6 +78,77 @@ class LiveHostTest {
         assertEquals(List.of("to 7", "to 7"), sent);
         journal.crash();
         assertEquals(2, journal.readAll().size());
+    }
+
+    @Test
+    @Timeout(60)
+    void entriesThatNobodyWaitsForGoToTheDiskTogether() throws Exception {
+        BlockingQueue<Integer> syncs = new LinkedBlockingQueue<>();
+        AtomicLong nanos = new AtomicLong();
+        Machine tellsOfEmptyMessages = (nowNanos, input, effects) -> {
+            if (!(input instanceof Input.Start)) {
+                effects.append(new byte[] {1});
+            }
+            if (input instanceof Input.MessageReceived message && message.payload().length == 0) {
+                effects.send(7, NOTHING);
+            }
+        };
+        try (LiveHost host = start(tellingOfSyncs(syncs), standing(nanos), 10, tellsOfEmptyMessages)) {
+            host.receive(1, new byte[1]);
+            host.receive(1, new byte[1]);
+            assertEquals(List.of(), host.look(() -> List.copyOf(syncs)).get());
+            nanos.set(UnaskedEntries.LINGER_NANOS);
+            assertEquals(2, syncs.take(), "when their time is over");
+
+            host.receive(1, new byte[1]);
+            host.receive(1, NOTHING);
+            assertEquals(4, syncs.take(), "when a message waits");
+
+            host.command("one", NOTHING);
+            assertEquals(5, syncs.take(), "for the owner");
+
+            host.receive(1, new byte[1]);
+        }
+        assertEquals(List.of(6), List.copyOf(syncs), "at the end");
+    }
+
+    private static HostClock standing(AtomicLong nanos) {
+        return new HostClock() {
+            @Override
+            public long wallNanos() {
+                return nanos.get();
+            }
+
+            @Override
+            public long elapsedNanos() {
+                return nanos.get();
+            }
+        };
+    }
+
+    /** @param syncs is told at each how many entries there are */
+    private static Journal tellingOfSyncs(BlockingQueue<Integer> syncs) {
+        return new Journal() {
+            private int entries;
+
+            @Override
+            public void append(byte[] entry) {
+                entries++;
+            }
+
+            @Override
+            public void sync() {
+                syncs.add(entries);
+            }
+
+            @Override
+            public List<byte[]> readAll() {
+                return List.of();
+            }
+
+            @Override
+            public void replace(List<byte[]> others) {}
+        };
     }
 
     @Test
