@@ -93,6 +93,20 @@ class SessionFindingsTest {
     }
 
     @Test
+    void aTaskGoesOnElsewhereAlsoIfTheClosingIsTheFirstNewsOfItsMachinesEnd() {
+        RunOutcome run = run(
+                2,
+                "duration=6 h",
+                "workload.balance=1000 cr",
+                "workload.metered={machines: {boot: 1 s, boot_failures: 0, breaks_after: 4 min},"
+                        + " job: {consumer: node_0, tasks: 8, work: 3 min}}",
+                "workload.changes=[{transaction: '01@2', replace: 'METERED -> SETTLING on STOPPED when',"
+                        + " with: 'METERED -> SETTLING on STOPPED when false and'}]");
+        assertEquals(8, metric(run, "job.done"));
+        assertTrue(metric(run, "job.machines_lost") > 0);
+    }
+
+    @Test
     void pausesOfASessionThatGoesOnAreCounted() {
         RunOutcome run = run(
                 2,

@@ -206,6 +206,8 @@ final class JobOwner implements NodeOwner {
                 if (Variables.of(outcome.next(), "total") instanceof Value.Int total) {
                     paidMicros += total.value();
                 }
+                // A closing may be the first news that a machine is gone.
+                lose(rental);
                 rentals.remove(rental.session);
                 rent();
                 if (isOver()) {
