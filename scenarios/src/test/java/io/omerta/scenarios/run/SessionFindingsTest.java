@@ -104,6 +104,7 @@ class SessionFindingsTest {
                         + " with: 'METERED -> SETTLING on STOPPED when false and'}]");
         assertEquals(8, metric(run, "job.done"));
         assertTrue(metric(run, "job.machines_lost") > 0);
+        assertEquals(metric(run, "money.paid"), metric(run, "job.cost"), 1e-9);
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.session.behaviour.Conduct;
-import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.network.session.owner.NodeOwner;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.SessionsSpec.Job;
@@ -203,9 +202,7 @@ final class JobOwner implements NodeOwner {
                 lockedOrNot();
             }
             case "02@2.PAID", "02@2.UNCLOSED" -> {
-                if (Variables.of(outcome.next(), "total") instanceof Value.Int total) {
-                    paidMicros += total.value();
-                }
+                paidMicros += SessionOwners.costMicros(outcome.next());
                 // A closing may be the first news that a machine is gone.
                 lose(rental);
                 rentals.remove(rental.session);
