@@ -8,6 +8,7 @@ import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +106,37 @@ class SessionFindingsTest {
         assertEquals(8, metric(run, "job.done"));
         assertTrue(metric(run, "job.machines_lost") > 0);
         assertEquals(metric(run, "money.paid"), metric(run, "job.cost"), 1e-9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "type: partition, groups: [[node_0], others]",
+                "type: crash, nodes: [node_1]",
+                "type: pause, nodes: [node_1]"
+            })
+    void aConsumerDoesNotSignForAMachineThatItCannotReach(String fault) {
+        RunOutcome run = run(
+                2,
+                LOCK,
+                "duration=2 h",
+                "workload.session_duration=1 h",
+                "faults=[{at: 4 min, duration: 20 min, " + fault + "}]");
+        assertEquals(1, metric(run, "metering.ended"));
+        assertTrue(metric(run, "metering.ahead") < 100, () -> metric(run, "metering.ahead") + " s");
+        assertTrue(metric(run, "money.hours") < 0.1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30 s, true", "3 min, false"})
+    void aSessionOutlastsShortOutagesButNotSeveralLongOnes(String outage, boolean lasts) {
+        String faults = IntStream.of(4, 11, 18)
+                .mapToObj(minute -> "{type: partition, at: " + minute + " min, duration: " + outage
+                        + ", groups: [[node_0], others]}")
+                .toList()
+                .toString();
+        RunOutcome run = run(2, LOCK, "duration=2 h", "workload.session_duration=1 h", "faults=" + faults);
+        assertEquals(lasts, metric(run, "money.hours") > 0.5);
     }
 
     @Test

@@ -8,21 +8,22 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** The machine that a node provides: nobody misuses it. */
 final class ProviderMachines implements ComputePort {
     private final NodeIdentity machine;
-    private final Predicate<PeerId> serves;
+    private final BiPredicate<Hash, PeerId> reaches;
     private final Predicate<Hash> runs;
 
     /**
-     * @param serves whether a provider has a machine when it says so
+     * @param reaches whether the node, as a consumer, has a way to the machine that a provider has for a session
      * @param runs whether the machine of a session is there
      */
-    ProviderMachines(NodeIdentity machine, Predicate<PeerId> serves, Predicate<Hash> runs) {
+    ProviderMachines(NodeIdentity machine, BiPredicate<Hash, PeerId> reaches, Predicate<Hash> runs) {
         this.machine = machine;
-        this.serves = serves;
+        this.reaches = reaches;
         this.runs = runs;
     }
 
@@ -35,7 +36,7 @@ final class ProviderMachines implements ComputePort {
 
     @Override
     public boolean isConnected(Hash session, PeerId provider) {
-        return serves.test(provider) && runs.test(session);
+        return reaches.test(session, provider) && runs.test(session);
     }
 
     @Override

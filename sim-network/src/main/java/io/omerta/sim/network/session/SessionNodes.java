@@ -125,7 +125,10 @@ final class SessionNodes implements MachineFactory {
         SessionProtocol own = population.faultyProtocol(self.node());
         NativeLibrary natives = ComputeNatives.added(
                 escrow,
-                new ProviderMachines(population.machineOf(self.node()), population::serves, population::machineRuns));
+                new ProviderMachines(
+                        population.machineOf(self.node()),
+                        (session, provider) -> population.serves(provider),
+                        population::machineRuns));
         SessionHost host = new SessionHost(
                 new SessionHost.Setup(
                         self.identity(),

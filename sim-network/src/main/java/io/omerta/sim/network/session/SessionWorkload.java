@@ -126,7 +126,8 @@ public final class SessionWorkload implements Workload {
                 commands);
         leaveNodes(choice, network);
         this.job = task == null || machines == null ? null : job(task, machines, network);
-        WholePeers whole = wholePeers(streams);
+        MachineReach reach = new MachineReach(network, population);
+        WholePeers whole = wholePeers(streams, reach);
         this.paid = spec.isMetered() && whole != null
                 ? new PaidInBooks(
                         population, whole, this::isHonest, spec.arrivals().hourlyRateMicros())
@@ -143,6 +144,7 @@ public final class SessionWorkload implements Workload {
         this.metering = new MeteringMarks(watch::isHonest, node -> population.serves(population.peer(node)));
         if (spec.isMetered()) {
             watch.listen(metering);
+            watch.listen(reach);
         }
         this.attacker =
                 new NetworkAttacker(spec.wire(), spec.isOfWholePeers() ? 1 : 0, streams.stream("sessions.wire"));
@@ -158,7 +160,7 @@ public final class SessionWorkload implements Workload {
         this.host = new SimHost(
                 network,
                 "protocol",
-                spec.isMetered() && whole != null ? withLaptops(peers, whole, streams) : peers,
+                spec.isMetered() ? withLaptops(peers, reach, streams) : peers,
                 new SimHostOptions(
                         defaults.limits(),
                         HEADER_BYTES,
@@ -222,7 +224,7 @@ public final class SessionWorkload implements Workload {
         return watch.isHonest(node);
     }
 
-    private MachineFactory withLaptops(MachineFactory peers, WholePeers whole, RandomStreams streams) {
+    private MachineFactory withLaptops(MachineFactory peers, MachineReach reach, RandomStreams streams) {
         SessionsSpec.Metered metered = spec.metered();
         BitSet laptops =
                 new NodeSelection(nodes).select(metered.laptops(), streams.stream("sessions.laptops"), new BitSet());
@@ -232,7 +234,7 @@ public final class SessionWorkload implements Workload {
                         metered.awakeHours(),
                         streams.stream("sessions.lids", node),
                         kernel.now(),
-                        isOpen -> whole.lid(node, isOpen))
+                        isOpen -> reach.lid(node, isOpen))
                 : peers.create(node);
     }
 
@@ -285,7 +287,7 @@ public final class SessionWorkload implements Workload {
         return EclipsedOverlay.of(overlay, victims, by);
     }
 
-    private @Nullable WholePeers wholePeers(RandomStreams streams) {
+    private @Nullable WholePeers wholePeers(RandomStreams streams, MachineReach reach) {
         if (spec.isMetered()) {
             BitSet strangers = new NodeSelection(nodes)
                     .select(spec.metered().strangers(), streams.stream("sessions.strangers"), new BitSet());
@@ -294,13 +296,14 @@ public final class SessionWorkload implements Workload {
                     spec.protocol().known(),
                     limits(),
                     overlay,
+                    reach,
                     new Acquaintances(population, spec, overlay, strangers));
         }
         return switch (spec.knowledge()) {
             case GIVEN, CURRENT -> null;
             case OWN -> new WholePeers(
-                    population, spec.protocol().known(), limits(), Overlay.unconnected(nodes.nodes()), null);
-            case GOSSIP -> new WholePeers(population, spec.protocol().known(), limits(), overlay, null);
+                    population, spec.protocol().known(), limits(), Overlay.unconnected(nodes.nodes()), reach, null);
+            case GOSSIP -> new WholePeers(population, spec.protocol().known(), limits(), overlay, reach, null);
         };
     }
 

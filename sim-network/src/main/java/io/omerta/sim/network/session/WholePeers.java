@@ -29,7 +29,6 @@ import io.omerta.sim.block.Steps;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.workload.SessionProtocol;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +72,7 @@ final class WholePeers {
     private final SortedMap<PeerId, Long> grantsMicros = new TreeMap<>();
 
     private final List<byte[]> met;
-    private final BitSet closedLids = new BitSet();
+    private final MachineReach reach;
     private final Map<List<TransactionSpec>, Programs> programs = new LinkedHashMap<>();
 
     /** Honest peers as they run now, by node. */
@@ -89,7 +88,9 @@ final class WholePeers {
             List<TransactionSpec> transactions,
             SessionLimits limits,
             Overlay overlay,
+            MachineReach reach,
             @Nullable Acquaintances money) {
+        this.reach = reach;
         this.money = money;
         this.limits = (money == null ? LIMITS : SELDOM).with(limits);
         this.population = population;
@@ -113,14 +114,13 @@ final class WholePeers {
         running[node] = peer;
     }
 
-    /** Nobody reaches a machine on a laptop whose lid is closed. */
-    void lid(int node, boolean isOpen) {
-        closedLids.set(node, !isOpen);
-    }
-
-    private boolean isReached(PeerId provider) {
-        OptionalInt node = population.address(provider);
-        return population.serves(provider) && (node.isEmpty() || !closedLids.get(node.getAsInt()));
+    /** In version 1 a consumer is asked once, by a message that has just come. */
+    private ProviderMachines machines(int node) {
+        return new ProviderMachines(
+                population.machineOf(node),
+                (session, provider) ->
+                        money == null ? population.serves(provider) : reach.reaches(node, session, provider),
+                population::machineRuns);
     }
 
     /** The money of an honest node; empty if it is not honest, or has none. */
@@ -151,7 +151,7 @@ final class WholePeers {
                 own == null ? transactions : own.known(),
                 addresses,
                 grantsMicros,
-                new ProviderMachines(population.machineOf(self.node()), this::isReached, population::machineRuns),
+                machines(self.node()),
                 limits);
         return new Peer(
                 money == null ? setup : setup.with(money.of(self.node())),
