@@ -119,7 +119,11 @@ public final class ComparedScenario {
         List<PeerId> peers = identities.stream()
                 .map(identity -> KeyPair.ofPrivateKey(identity).peerId())
                 .toList();
-        Devnet devnet = Devnet.found(folder, identities, founding(founding, peers));
+        Devnet devnet = Devnet.found(
+                folder,
+                identities,
+                founding(founding, peers),
+                sessions.arrivals().hourlyRateMicros());
         ScenarioClock clock = new ScenarioClock(TimeUnit.MILLISECONDS.toNanos(founding.timeMillis()));
         SimulatedWay way = new SimulatedWay(scenario.mesh(), seed);
         SessionTally tally = new SessionTally(scenario.warmUpNanos(), peers, (from, to, sent, taken) -> way.transits()

@@ -11,6 +11,7 @@ import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.recording.Replay;
+import io.omerta.node.rent.Credits;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.RunningNode;
@@ -39,6 +40,7 @@ public final class Devnet implements AutoCloseable {
     public static final int NODES_MIN = 7;
 
     private static final long ACCOUNT_MICROS = 1_000_000_000;
+    private static final int MANY_MACHINES = 256;
     private static final long PATIENCE_NANOS = 60_000_000_000L;
     private static final long POLL_MILLIS = 50;
 
@@ -112,10 +114,12 @@ public final class Devnet implements AutoCloseable {
      * @param folder for them all; exists
      * @param identities private keys of the members
      * @param founding of the same members
+     * @param microsPerHour price of the machines, of which each member has as many as it is asked for
      * @throws NodeRefusedException as above
      */
-    public static Devnet found(Path folder, List<byte[]> identities, Founding founding) {
-        return found(folder, identities, founding, CONFIG);
+    public static Devnet found(Path folder, List<byte[]> identities, Founding founding, long microsPerHour) {
+        String offer = "count: " + MANY_MACHINES + ", price: " + Credits.text(microsPerHour);
+        return found(folder, identities, founding, CONFIG.replace("price: 2", offer));
     }
 
     private static Devnet found(Path folder, List<byte[]> identities, Founding founding, String config) {

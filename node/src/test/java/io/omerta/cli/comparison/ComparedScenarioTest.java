@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,6 +52,31 @@ class ComparedScenarioTest {
         assertEquals(List.of(), session.otherOutcomes());
         assertEquals(List.of(), session.otherCounts());
         assertEquals(2, session.liveMessages());
+    }
+
+    @Test
+    void liveProvidersHaveTheScenariosPriceAndAMachineForEverybody() throws Exception {
+        ComparedScenario scenario = ComparedScenario.load(
+                file(
+                        """
+                schema_version: 2
+                duration: 15 s
+                network: {preset: omerta, nodes: 4, loss: off}
+                workload:
+                  type: sessions
+                  hourly_rate: 0.5 cr
+                  session_duration: 3 s
+                  locks:
+                    - {at: 2 s, consumer: node_0, provider: node_2, amount: 5 cr}
+                    - {at: 2 s, consumer: node_1, provider: node_2, amount: 5 cr}
+                """));
+        SessionComparison comparison = scenario.run(
+                Files.createDirectory(temporary.resolve("nodes")), new PrintStream(OutputStream.nullOutputStream()));
+        assertEquals(
+                List.of(List.of(), List.of()),
+                comparison.sessions().stream()
+                        .map(SessionComparison.Session::otherOutcomes)
+                        .toList());
     }
 
     @Test
