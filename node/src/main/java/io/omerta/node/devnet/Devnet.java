@@ -40,7 +40,6 @@ public final class Devnet implements AutoCloseable {
     public static final int NODES_MIN = 7;
 
     private static final long ACCOUNT_MICROS = 1_000_000_000;
-    private static final int MANY_MACHINES = 256;
     private static final long PATIENCE_NANOS = 60_000_000_000L;
     private static final long POLL_MILLIS = 50;
 
@@ -114,12 +113,11 @@ public final class Devnet implements AutoCloseable {
      * @param folder for them all; exists
      * @param identities private keys of the members
      * @param founding of the same members
-     * @param microsPerHour price of the machines, of which each member has as many as it is asked for
+     * @param microsPerHour price of their machines
      * @throws NodeRefusedException as above
      */
     public static Devnet found(Path folder, List<byte[]> identities, Founding founding, long microsPerHour) {
-        String offer = "count: " + MANY_MACHINES + ", price: " + Credits.text(microsPerHour);
-        return found(folder, identities, founding, CONFIG.replace("price: 2", offer));
+        return found(folder, identities, founding, CONFIG.replace("price: 2", "price: " + Credits.text(microsPerHour)));
     }
 
     private static Devnet found(Path folder, List<byte[]> identities, Founding founding, String config) {
