@@ -104,8 +104,9 @@ public final class ComparedScenario {
             log.println(
                     Warnings.note("variants and swarm are left out: the scenario is compared as it is without them"));
         }
-        if (!onlySimulated().isEmpty()) {
-            log.println(Warnings.note("live nodes do not have " + String.join(", ", onlySimulated())
+        List<String> onlySimulated = onlySimulated();
+        if (!onlySimulated.isEmpty()) {
+            log.println(Warnings.note("live nodes do not have " + String.join(", ", onlySimulated)
                     + ": that alone can make them differ; leave it out to compare like with like"));
         }
         List<SimulatedSessions> simulated = new ArrayList<>();

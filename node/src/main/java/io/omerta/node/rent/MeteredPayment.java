@@ -6,6 +6,7 @@ import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.SessionPayment;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -151,7 +152,8 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         Configuration closing = machine(CLOSING, session);
         if (closing != null && !closing.state().initial()) {
             boolean over = closing.state().terminal();
-            return new Standing(over ? Stage.OVER : Stage.SETTLING, reason(metering), over ? paidMicros(closing) : 0);
+            return new Standing(
+                    over ? Stage.OVER : Stage.SETTLING, reason(metering), over ? SessionPayment.micros(closing) : 0);
         }
         if (metering != null && !metering.state().initial()) {
             return switch (metering.state().name()) {
@@ -179,13 +181,6 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                         && metering.variable("tunnel_key") instanceof ByteString madeOf
                 ? Optional.of(new Made(key, madeOf))
                 : Optional.empty();
-    }
-
-    /** What the provider has claimed; without a closing, what was signed is the most that it can. */
-    private static long paidMicros(Configuration closing) {
-        return closing.variable("closing") instanceof Struct signed && signed.get("total") instanceof Value.Int total
-                ? total.value()
-                : closing.variable("total") instanceof Value.Int owed ? owed.value() : 0;
     }
 
     /** Why a session has ended, if not because its consumer wanted it. */

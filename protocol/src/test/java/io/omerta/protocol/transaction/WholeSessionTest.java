@@ -18,7 +18,6 @@ import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -237,16 +236,10 @@ class WholeSessionTest {
     private static Chain madeUp(SessionHarness harness, NodeIdentity owner) {
         Struct real = harness.block(CONSUMER, "BALANCE_LOCK");
         Struct result = (Struct) Forge.field(real, "result");
-        Struct decision = changed((Struct) Forge.field(result, "decision"), "consumer", owner.peerId());
-        decision = changed(decision, "amount", new Value.Int(1));
-        Struct body = changed(real, "result", changed(result, "decision", decision));
+        Struct decision = Forge.changed((Struct) Forge.field(result, "decision"), "consumer", owner.peerId());
+        decision = Forge.changed(decision, "amount", new Value.Int(1));
+        Struct body = Forge.changed(real, "result", Forge.changed(result, "decision", decision));
         return with(Chain.begin(0, owner.signer(), owner.hasher()), owner, body);
-    }
-
-    private static Struct changed(Struct struct, String field, Value value) {
-        List<Value> values = new ArrayList<>(struct.values());
-        values.set(struct.shape().indexOf(field), value);
-        return Struct.of(struct.shape(), values);
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.IntUnaryOperator;
 import org.jfree.chart.LegendItem;
 import org.jfree.chart.axis.Axis;
 import org.jfree.chart.plot.CategoryPlot;
@@ -65,16 +64,10 @@ final class ChartStyle {
     static Color colour(int series) {
         Color pure = PALETTE.get(series % PALETTE.size());
         return switch (series / PALETTE.size() % 3) {
-            case 1 -> mixed(pure, 255, 45);
-            case 2 -> mixed(pure, 0, 40);
+            case 1 -> ColourRamp.between(pure, Color.WHITE, 0.45);
+            case 2 -> ColourRamp.between(pure, Color.BLACK, 0.4);
             default -> pure;
         };
-    }
-
-    private static Color mixed(Color colour, int grey, int percent) {
-        IntUnaryOperator mix = channel -> channel + (grey - channel) * percent / 100;
-        return new Color(
-                mix.applyAsInt(colour.getRed()), mix.applyAsInt(colour.getGreen()), mix.applyAsInt(colour.getBlue()));
     }
 
     /** Solid for the first round of the palette; dashed where hues repeat. */

@@ -60,9 +60,11 @@ final class ColourRamp implements PaintScale, Serializable {
     Color colour(double value) {
         double position = Math.min(1, Math.max(0, (value - low) / (high - low))) * (ANCHORS.length - 1);
         int from = Math.min((int) position, ANCHORS.length - 2);
-        double part = position - from;
-        Color start = new Color(ANCHORS[from]);
-        Color end = new Color(ANCHORS[from + 1]);
+        return between(new Color(ANCHORS[from]), new Color(ANCHORS[from + 1]), position - from);
+    }
+
+    /** @param part of the way from start to end, 0 to 1 */
+    static Color between(Color start, Color end, double part) {
         return new Color(
                 mixed(start.getRed(), end.getRed(), part),
                 mixed(start.getGreen(), end.getGreen(), part),

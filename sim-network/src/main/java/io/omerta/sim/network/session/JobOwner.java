@@ -4,6 +4,7 @@ import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.SessionPayment;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import io.omerta.sim.kernel.EventKernel;
@@ -202,7 +203,7 @@ final class JobOwner implements NodeOwner {
                 lockedOrNot();
             }
             case "02@2.PAID", "02@2.UNCLOSED" -> {
-                paidMicros += SessionOwners.costMicros(outcome.next());
+                paidMicros += SessionPayment.micros(outcome.next());
                 // A closing may be the first news that a machine is gone.
                 lose(rental);
                 rentals.remove(rental.session);

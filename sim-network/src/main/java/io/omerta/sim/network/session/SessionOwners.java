@@ -6,6 +6,7 @@ import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.SessionPayment;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
@@ -174,7 +175,8 @@ final class SessionOwners {
                 }
             }
             case "00@2.Consumer.FAILED", "00@2.Consumer.ABANDONED" -> free(node, key.session(), 0);
-            case "02@2.Consumer.PAID", "02@2.Consumer.UNCLOSED" -> free(node, key.session(), costMicros(machine));
+            case "02@2.Consumer.PAID", "02@2.Consumer.UNCLOSED" -> free(
+                    node, key.session(), SessionPayment.micros(machine));
             case "02@2.Provider.CLOSED" -> {
                 if (Variables.of(machine, "closing") instanceof Struct closing
                         && closing.get("total") instanceof Value.Int total
@@ -208,18 +210,6 @@ final class SessionOwners {
             }
             default -> {}
         }
-    }
-
-    /**
-     * What a session of version 2 has cost: what its provider has closed for, else the most that it can claim.
-     *
-     * @param closing the consumer's, which has not learnt what it owes if the provider has closed first
-     */
-    static long costMicros(MachineView closing) {
-        Value total = Variables.of(closing, "closing") instanceof Struct signed
-                ? signed.get("total")
-                : Variables.of(closing, "total");
-        return total instanceof Value.Int micros ? micros.value() : 0;
     }
 
     /** A machine of a node took an input. */
