@@ -85,7 +85,11 @@ final class PeerParts {
         TransactionSpec escrow = ShippedTransactions.ESCROW_LOCK.among(setup.transactions());
         TransactionSpec settlement = ShippedTransactions.SETTLEMENT.among(setup.transactions());
         this.incomes = new SettledIncomes(escrow, settlement, identity.hasher(), identity.verifier());
-        setup.grantsMicros().forEach(incomes::grant);
+        setup.grantsMicros().forEach((peer, micros) -> {
+            if (micros != 0) {
+                incomes.grant(peer, micros);
+            }
+        });
         this.incomesOfTheHonest = new HonestIncomes(incomes, gossip);
         ChainTrust trust = new SettledTrust(settlement, identity.hasher(), identity.verifier());
         this.knowledge = new VerifiedKnowledge(

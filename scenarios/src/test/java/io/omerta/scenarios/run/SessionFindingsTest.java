@@ -1,6 +1,7 @@
 package io.omerta.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.record.Chart;
@@ -113,7 +114,10 @@ class SessionFindingsTest {
             strings = {
                 "type: partition, groups: [[node_0], others]",
                 "type: crash, nodes: [node_1]",
-                "type: pause, nodes: [node_1]"
+                "type: pause, nodes: [node_1]",
+                "type: clog, nodes: [node_1]",
+                "type: loss, nodes: [node_0], probability: 1",
+                "type: corrupt, nodes: [node_1], probability: 1"
             })
     void aConsumerDoesNotSignForAMachineThatItCannotReach(String fault) {
         RunOutcome run = run(
@@ -219,6 +223,50 @@ class SessionFindingsTest {
             })
     void aJobIsDoneThoughItCannotBeginAtOnce(String setting) {
         assertEquals(2, metric(run(2, JOB, "duration=1 h", setting), "job.done"));
+    }
+
+    /** The machine has worked long enough some seconds after the fault begins. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "type: partition, groups: [[node_0], others]",
+                "type: crash, nodes: [node_0]",
+                "type: pause, nodes: [node_0]",
+                "type: pause, nodes: [node_1]"
+            })
+    void aTaskIsDoneWhenItsResultCanBeFetched(String fault) {
+        RunOutcome run = run(
+                2,
+                "duration=1 h",
+                "workload.roles={providers: [node_1]}",
+                "workload.metered={job: {consumer: node_0, tasks: 1, work: 5 min}}",
+                "faults=[{at: 290 s, duration: 50 s, " + fault + "}]");
+        assertEquals(1, metric(run, "job.done"));
+        assertTrue(metric(run, "job.time") * 3_600 >= 340, () -> metric(run, "job.time") * 3_600 + " s");
+    }
+
+    @Test
+    void aTaskThatIsSavedAllTheTimeIsNeverDone() {
+        RunOutcome run = run(2, JOB, "duration=20 min", "workload.metered.job.checkpoint=1 ns");
+        assertEquals(0, metric(run, "job.done"));
+    }
+
+    @Test
+    void aJobNeedsADurationAlsoWhereNothingComesOfIt() {
+        RuntimeException refusal = assertThrows(RuntimeException.class, () -> run(1, JOB));
+        assertTrue(refusal.toString().contains("the scenario has no duration"), refusal::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, gossip", "2, given"})
+    void wholePeersMayBeginWithoutMoney(int version, String knowledge) {
+        RunOutcome run = run(
+                version,
+                "duration=5 min",
+                "workload.sessions=3",
+                "workload.balance=0 cr",
+                "workload.knowledge=" + knowledge);
+        assertEquals(3, metric(run, "sessions.unaffordable"));
     }
 
     @Test

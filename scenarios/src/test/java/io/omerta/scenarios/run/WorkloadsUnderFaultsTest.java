@@ -65,12 +65,25 @@ class WorkloadsUnderFaultsTest {
         }
     }
 
-    @Test
-    void aRunInWhichNobodyIsLeftToMineSaysSo() {
+    @ParameterizedTest
+    @ValueSource(strings = {"mining", "block-propagation"})
+    void aRunInWhichNobodyIsLeftToMineSaysSo(String type) {
         assertEquals(
                 List.of("Warning: the run ended without 5 of 5 blocks; the results are of the time until then"),
-                Warnings.in(outcome("{type: mining, blocks: 5}", "faults=[{type: crash, at: 0 s, nodes: all}]")
+                Warnings.in(outcome("{type: " + type + ", blocks: 5}", "faults=[{type: crash, at: 0 s, nodes: all}]")
                         .result()));
+    }
+
+    /** Else all forty would find one at the moment when they wake. */
+    @Test
+    void minersDoNotMakeUpForAPause() {
+        Seen seen = run("{type: mining, blocks: 20}", "faults=[{type: pause, at: 0 s, duration: 10 d, nodes: all}]");
+        assertEquals(0, seen.of("mining.stale"));
+    }
+
+    @Test
+    void whatIsRarerThanVirtualTimeIsLongNeverHappens() {
+        assertEquals(0, run("{type: mempool, load: 1e-12}", "duration=1 h").of("mempool.mined"));
     }
 
     @Test

@@ -160,7 +160,16 @@ public final class Network {
      * @return the number to start it with
      */
     public int timerKind(String name, TimerHandler handler) {
-        return states.timerKind(name, handler);
+        return states.timerKind(name, handler, null);
+    }
+
+    /**
+     * Declares a kind of timer that stands for a chance, which a paused node misses.
+     *
+     * @param missed is called in place of the handler when a node wakes whose timer has run out meanwhile
+     */
+    public int timerKind(String name, TimerHandler handler, TimerHandler missed) {
+        return states.timerKind(name, handler, missed);
     }
 
     /**
@@ -191,6 +200,11 @@ public final class Network {
     /** Whether the node is up and not paused: only then does it do anything of its own accord. */
     public boolean isAwake(int node) {
         return states.isAwake(node);
+    }
+
+    /** Whether a message can get from one node to the other now, if it is sent often enough. */
+    public boolean getsThrough(int from, int to) {
+        return states.isUp(to) && !states.holdsMessages(to) && !conditions.stopsAll(from, to);
     }
 
     public void addObserver(NetworkObserver observer) {

@@ -93,18 +93,20 @@ final class NodeStates {
                 .count();
     }
 
-    int timerKind(String name, TimerHandler handler) {
+    /** @param missed takes the timers that ran out during a pause; null to treat them like others */
+    int timerKind(String name, TimerHandler handler, @Nullable TimerHandler missed) {
         int[] type = new int[1];
-        type[0] = kernel.eventType(name, (node, source, payload, life, unused, body) -> {
+        type[0] = kernel.eventType(name, (node, source, payload, life, waited, body) -> {
             if (life != incarnation[node] || !isUp(node)) {
                 return; // the timer of an earlier life
             }
             if (pauses[node] > 0) {
                 // Timers are few and the node's own: the limit guards against messages.
-                held.computeIfAbsent(node, none -> new ArrayDeque<>()).add(new Held(type[0], payload, life, 0, null));
+                held.computeIfAbsent(node, none -> new ArrayDeque<>())
+                        .add(new Held(type[0], payload, life, missed == null ? 0 : 1, null));
                 return;
             }
-            handler.onTimer(node, payload);
+            (missed != null && waited != 0 ? missed : handler).onTimer(node, payload);
         });
         return type[0];
     }

@@ -134,6 +134,16 @@ public final class Conditions {
         return false;
     }
 
+    /** Whether every message from one node to the other is stopped, lost or damaged. */
+    public boolean stopsAll(int from, int to) {
+        for (Spell spell : spells) {
+            if ((spell.nodes.get(from) || spell.nodes.get(to)) && spell.fault.stopsAll()) {
+                return true;
+            }
+        }
+        return blocked(from, to);
+    }
+
     /** Time that a node takes before each send, nanoseconds. */
     public long processingDelayNanos(int node) {
         long delay = 0;

@@ -215,6 +215,11 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
             double p = burst != null && bad.get(node) ? burst.probability() : probability;
             fate.lost |= stream.nextBernoulli(p);
         }
+
+        @Override
+        public boolean stopsAll() {
+            return probability == 1 && (burst == null || burst.probability() == 1);
+        }
     }
 
     /**
@@ -284,6 +289,11 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
         @Override
         public void strike(int node, BitSet memory, RandomStream stream, Conditions.Fate fate) {
             fate.corrupted |= stream.nextBernoulli(probability);
+        }
+
+        @Override
+        public boolean stopsAll() {
+            return probability == 1;
         }
     }
 

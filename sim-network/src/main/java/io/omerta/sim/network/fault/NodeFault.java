@@ -27,6 +27,11 @@ public non-sealed interface NodeFault extends Fault {
      */
     default void strike(int node, BitSet memory, RandomStream stream, Conditions.Fate fate) {}
 
+    /** Whether no message survives {@link #strike}. */
+    default boolean stopsAll() {
+        return false;
+    }
+
     /** Time that a node takes before each send. */
     default long processingDelayNanos() {
         return 0;

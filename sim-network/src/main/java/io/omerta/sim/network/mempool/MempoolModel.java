@@ -1,5 +1,6 @@
 package io.omerta.sim.network.mempool;
 
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.overlay.Overlay;
@@ -68,8 +69,12 @@ final class MempoolModel implements ReplicationModel, NodeLifecycle {
     }
 
     private void next(RandomStream stream, double meanNanos, String label, Runnable action) {
-        long at = network.kernel().now() + (long) (stream.nextExponential() * meanNanos);
-        network.kernel().scheduleControl(at, label, () -> {
+        long now = network.kernel().now();
+        long gap = (long) (stream.nextExponential() * meanNanos);
+        if (gap > EventKernel.MAX_TIME_NANOS - now) {
+            return;
+        }
+        network.kernel().scheduleControl(now + gap, label, () -> {
             next(stream, meanNanos, label, action);
             action.run();
         });

@@ -69,7 +69,7 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
         }
         this.relays = !overlay.isComplete();
         this.block = network.messageKind("block", this);
-        this.timer = network.timerKind("block found", (node, unused) -> found(node));
+        this.timer = network.timerKind("block found", (node, unused) -> found(node), (node, unused) -> mine(node));
         network.addLifecycle(this);
     }
 

@@ -38,6 +38,9 @@ final class JobOwner implements NodeOwner {
     /** How often it looks whether more machines can be had. */
     private static final long LOOK_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** How often it tries to fetch a result. */
+    private static final long FETCH_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     /** Before a lock ends, its machine stops. */
     private static final long MARGIN_NANOS = TimeUnit.MINUTES.toNanos(2);
 
@@ -51,6 +54,7 @@ final class JobOwner implements NodeOwner {
     private final Network network;
     private final SessionOwners owners;
     private final MachineLives machines;
+    private final MachineReach reach;
     private final List<Integer> providers;
     private final int look;
     private final int ready;
@@ -74,7 +78,8 @@ final class JobOwner implements NodeOwner {
             Network network,
             SessionPopulation population,
             SessionOwners owners,
-            MachineLives machines) {
+            MachineLives machines,
+            MachineReach reach) {
         this.node = node;
         this.spec = spec;
         this.job = job;
@@ -82,6 +87,7 @@ final class JobOwner implements NodeOwner {
         this.network = network;
         this.owners = owners;
         this.machines = machines;
+        this.reach = reach;
         this.providers = population.providersOf(node);
         this.look = kernel.eventType("job: look for machines", (target, source, a, b, c, body) -> look());
         this.ready = kernel.eventType("job: a task may be done", (target, source, a, b, c, rental) -> look(rental));
@@ -231,7 +237,7 @@ final class JobOwner implements NodeOwner {
     /** Gives a machine the next task, or back if there is none that it can still do. */
     private void work(Rental rental) {
         Task task = waiting.poll();
-        if (task != null && kernel.now() + withSaving(task.leftNanos) <= rental.untilNanos) {
+        if (task != null && withSaving(task.leftNanos) <= rental.untilNanos - kernel.now()) {
             rental.task = task;
             rental.beganNanos = machines.workedNanos(rental.session);
             kernel.schedule(kernel.now() + withSaving(task.leftNanos), 0, ready, node, 0, 0, 0, rental);
@@ -248,10 +254,12 @@ final class JobOwner implements NodeOwner {
         owners.command(node, new SessionCommand.Trigger(key, trigger, List.of(argument)), 0);
     }
 
+    /** {@link Long#MAX_VALUE} if it takes longer than that. */
     private long withSaving(long workNanos) {
-        return job.checkpointNanos() == 0
-                ? workNanos
-                : workNanos + (workNanos - 1) / job.checkpointNanos() * job.savingNanos();
+        long times = job.checkpointNanos() == 0 ? 0 : (workNanos - 1) / job.checkpointNanos();
+        return times > 0 && job.savingNanos() > (Long.MAX_VALUE - workNanos) / times
+                ? Long.MAX_VALUE
+                : workNanos + times * job.savingNanos();
     }
 
     private void look(@Nullable Object body) {
@@ -262,6 +270,10 @@ final class JobOwner implements NodeOwner {
         long missing = withSaving(rental.task.leftNanos) - worked;
         if (missing > 0) { // it had to wait for a receipt, or is gone, which will show
             kernel.schedule(kernel.now() + Math.max(missing, LOOK_NANOS), 0, ready, node, 0, 0, 0, rental);
+            return;
+        }
+        if (!machines.runs(rental.session) || !reach.isOpen(node, rental.provider)) {
+            kernel.schedule(kernel.now() + FETCH_NANOS, 0, ready, node, 0, 0, 0, rental);
             return;
         }
         savingNanos += withSaving(rental.task.leftNanos) - rental.task.leftNanos;

@@ -56,10 +56,12 @@ final class MachineReach implements SessionListener {
         return now - openNanos.getOrDefault(session, now - FRESH_NANOS) < FRESH_NANOS;
     }
 
-    private boolean isOpen(int consumer, int provider) {
-        return network.isAwake(provider)
-                && !network.conditions().blocked(consumer, provider)
-                && !network.conditions().blocked(provider, consumer);
+    /** Whether the two can talk at this moment. */
+    boolean isOpen(int consumer, int provider) {
+        return !closedLids.get(consumer)
+                && !closedLids.get(provider)
+                && network.getsThrough(consumer, provider)
+                && network.getsThrough(provider, consumer);
     }
 
     @Override

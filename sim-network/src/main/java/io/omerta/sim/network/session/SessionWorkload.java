@@ -125,8 +125,8 @@ public final class SessionWorkload implements Workload {
                 () -> SessionPopulation.EPOCH_MILLIS + TimeUnit.NANOSECONDS.toMillis(kernel.now()),
                 commands);
         leaveNodes(choice, network);
-        this.job = task == null || machines == null ? null : job(task, machines, network);
         MachineReach reach = new MachineReach(network, population);
+        this.job = task == null || machines == null ? null : job(task, machines, reach);
         WholePeers whole = wholePeers(streams, reach);
         this.paid = spec.isMetered() && whole != null
                 ? new PaidInBooks(
@@ -213,9 +213,9 @@ public final class SessionWorkload implements Workload {
         }
     }
 
-    private JobOwner job(SessionsSpec.Job task, MachineLives machines, Network network) {
+    private JobOwner job(SessionsSpec.Job task, MachineLives machines, MachineReach reach) {
         int consumer = nodes.indexOf(task.consumer());
-        JobOwner owner = new JobOwner(consumer, spec, task, network, population, owners, machines);
+        JobOwner owner = new JobOwner(consumer, spec, task, network, population, owners, machines, reach);
         owners.leave(consumer, owner);
         return owner;
     }

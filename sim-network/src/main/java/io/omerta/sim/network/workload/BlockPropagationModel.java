@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,9 +136,14 @@ final class BlockPropagationModel implements Workload, NodeLifecycle {
             audience.gathers();
             receive(found, miner);
         }
-        if (ledger.count() <= spec.blocks()) {
+        if (ledger.count() <= spec.blocks() && mayBeMined()) {
             scheduleNextBlock();
         }
+    }
+
+    /** Whether a node is awake, or may be again. */
+    private boolean mayBeMined() {
+        return kernel.pending() > 0 || IntStream.range(0, network.nodes()).anyMatch(network::isAwake);
     }
 
     private void receive(int newBlock, int node) {

@@ -373,10 +373,10 @@ public record SessionsSpec(
         return isMetered() || knowledge == Knowledge.OWN || knowledge == Knowledge.GOSSIP;
     }
 
-    /** Witnesses watch over a session until it is settled, and whole peers never fall silent. */
+    /** Witnesses watch over a session until it is settled, whole peers never fall silent, and a job looks for machines until it is done. */
     @Override
     public boolean isEndless() {
-        return reach == Reach.ATTESTATION || isOfWholePeers();
+        return reach == Reach.ATTESTATION || isOfWholePeers() || metered.job() != null;
     }
 
     @Override
