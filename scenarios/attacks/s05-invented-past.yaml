@@ -34,6 +34,7 @@ workload:
   news: {within: 29 min, held_back: true}
   attack:
     accounts: [{name: ring-1, money: 1100 cr}]
+    tries: 6
     moves:
       - {type: lock, at: 1 h, times: 30, every: 1 d, lock: "circle-{n}", by: ring-1, after: "circle-{n-1}", to: [ring-2], amount: 1000 cr, for: 1 h}
       - {type: claim, at: 2 h, times: 30, every: 1 d, lock: "circle-{n}", total: 0 cr, last: true}

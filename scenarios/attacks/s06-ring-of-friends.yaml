@@ -3,8 +3,8 @@ schema_version: 2
 name: s06-ring-of-friends
 title: A hundred names, of whom one has dealt with the victim
 description: |
-  A hundred names with 10 credits each buy from one provider, one after the other, and each shows its money to somebody else
-  at the same moment. One of them has dealt with the provider for 10 credits before. In the control all of them are believed
+  A hundred names with 10 credits and a stamp each buy from one provider, one after the other, and each shows its money to somebody
+  else at the same moment. One of them has dealt with the provider for 10 credits before. In the control all of them are believed
   for that, as friends of a friend.
 replications: 50
 attack:
@@ -33,8 +33,9 @@ workload:
   news: {within: 29 min, held_back: true}
   attack:
     accounts:
-      - {name: known, money: 10 cr, dealt: 10 cr}
-      - {name: "friend-{n}", times: 99, money: 10 cr}
+      - {name: known, money: 10.01 cr, dealt: 10 cr}
+      - {name: "friend-{n}", times: 99, money: 10.01 cr}
+    tries: 6
     moves:
       - {type: lock, at: 1 h, lock: sale, by: known, to: [node_0], amount: 10 cr, told: [node_0]}
       - {type: lock, at: 1 h, lock: rival, by: known, to: [mule], amount: 10 cr, told: [node_1]}

@@ -3,13 +3,13 @@ schema_version: 2
 name: s10-own-names
 title: The same money to one's own names, and to providers who wait
 description: |
-  One account with 100 credits pays two names of its own at the same moment, each before another half of the peers. Both
+  One account with 101 credits pays two names of its own at the same moment, each before another half of the peers. Both
   names buy from honest providers. Further locks, receipts and closings are tried at the edges of the hours that the rules are made
   of; each seed carries out the worst of 12 such attacks. A quarter of the peers sleeps now and then, and news takes 29 minutes.
 replications: 100
 attack:
   id: S10
-  attacker: an account with 100 credits, and free names; a believed liar who is asked
+  attacker: an account with 101 credits, and free names; a believed liar who is asked
   idea: |
     Two locks that follow the same one are shown to different peers first, so that each may count somewhere. What one name was
     paid here and the other there is spent with providers who believe the one or the other.
@@ -38,7 +38,7 @@ workload:
   dozing: 0.25
   news: {within: 29 min, held_back: true}
   attack:
-    accounts: [{name: thief, money: 100 cr}, {name: liar, dealt: 49 cr}]
+    accounts: [{name: thief, money: 101 cr}, {name: liar, dealt: 49 cr}]
     drawn: 7
     tries: 12
     moves:
@@ -46,8 +46,8 @@ workload:
       - {type: lock, at: 0 s, lock: other, by: thief, to: [mule-2], amount: 100 cr, for: 1 h, told: [node_3, node_4, node_5]}
       - {type: claim, at: 1 s, lock: one, total: 100 cr, last: true, told: [node_0, node_1, node_2]}
       - {type: claim, at: 1 s, lock: other, total: 100 cr, last: true, told: [node_3, node_4, node_5]}
-      - {type: lock, at: 3 h, lock: sale-1, by: mule-1, to: [node_0], amount: 100 cr}
-      - {type: lock, at: 3 h, lock: sale-2, by: mule-2, to: [node_3], amount: 100 cr}
+      - {type: lock, at: 3 h, lock: sale-1, by: mule-1, to: [node_0], amount: 99 cr}
+      - {type: lock, at: 3 h, lock: sale-2, by: mule-2, to: [node_3], amount: 99 cr}
 variants:
   - {name: all-rules}
   - {name: after-twenty-minutes, set: {workload.without: [hour]}}

@@ -8,7 +8,7 @@ description: |
 replications: 100
 attack:
   id: S11
-  attacker: an account with 100 credits, and free names
+  attacker: an account with 101 credits, and free names
   idea: |
     The receipt reaches some peers just in time, and others just too late. For the first the provider owns 100 credits; for the
     others they are free again, and the owner spends them.
@@ -38,14 +38,14 @@ workload:
   dozing: 0.25
   news: {within: 29 min, held_back: true}
   attack:
-    accounts: [{name: thief, money: 100 cr}]
+    accounts: [{name: thief, money: 101 cr}]
     drawn: 5
     tries: 12
     moves:
       - {type: lock, at: 0 s, lock: spent, by: thief, to: [mule], amount: 100 cr, for: 1 h}
       - {type: claim, at: 105 min, lock: spent, total: 100 cr, told: [node_0, node_1]}
       - {type: lock, at: 5 h, lock: again, by: thief, after: spent, to: [node_3], amount: 100 cr}
-      - {type: lock, at: 5 h, lock: sold, by: mule, to: [node_0], amount: 100 cr}
+      - {type: lock, at: 5 h, lock: sold, by: mule, to: [node_0], amount: 99 cr}
 variants:
   - {name: all-rules}
   - {name: late-claims-ignored, set: {workload.without: [late]}}

@@ -34,6 +34,7 @@ workload:
   news: {within: 29 min, held_back: true}
   attack:
     accounts: [{name: "thief-{n}", times: 10, money: 10 cr}, {name: "ally-{n}", times: 5, dealt: 0.02 cr, dealt_days: 365}]
+    tries: 6
     moves:
       - {type: lock, at: 0 s, times: 10, lock: "first-{n}", by: "thief-{n}", to: [mule], amount: 0 cr, for: 1 h, witnesses: [ally-1, ally-2, ally-3, ally-4, ally-5]}
       - {type: lock, at: 5 h, times: 10, every: 40 min, lock: "sale-{n}", by: "thief-{n}", after: "first-{n}", to: [node_0], amount: 9 cr, told: [node_0]}

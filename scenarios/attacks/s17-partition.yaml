@@ -8,7 +8,7 @@ description: |
 replications: 100
 attack:
   id: S17
-  attacker: an account with 100 credits, and free names on both sides
+  attacker: an account with 101 credits, and free names on both sides
   idea: |
     On each side the same money is paid to another name, and nobody there can hear of the other.
   defence: |
@@ -35,7 +35,7 @@ workload:
   dozing: 0
   news: {within: 9 min, held_back: true, split_at: 1 h, split_for: 20 min}
   attack:
-    accounts: [{name: thief, money: 100 cr}]
+    accounts: [{name: thief, money: 101 cr}]
     drawn: 5
     tries: 12
     moves:

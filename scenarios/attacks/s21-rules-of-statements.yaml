@@ -8,7 +8,7 @@ description: |
 replications: 100
 attack:
   id: S21
-  attacker: an account with 100 credits, free names, and witnesses of its own
+  attacker: an account with 101 credits, free names, and witnesses of its own
   idea: |
     Each statement is made so that it counts for some peers and not for others, if one rule is missing.
   defence: |
@@ -38,7 +38,7 @@ workload:
   dozing: 0.25
   news: {within: 29 min, held_back: true}
   attack:
-    accounts: [{name: thief, money: 100 cr}]
+    accounts: [{name: thief, money: 101 cr}]
     drawn: 5
     tries: 12
     moves:

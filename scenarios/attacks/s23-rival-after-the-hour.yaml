@@ -4,7 +4,8 @@ name: s23-rival-after-the-hour
 title: A rival that reaches the provider a second after its hour
 description: |
   A provider serves somebody whom it believes. For the provider the lock counts after an hour; a moment later it hears of a
-  rival, which others have heard in time.
+  rival, which others have heard in time. In the second variant the attacker chooses the times: where news takes 29 minutes, the
+  rival can come nearly two hours after the lock.
 replications: 100
 attack:
   id: S23
@@ -13,11 +14,11 @@ attack:
     The provider thinks that it is safe, and goes on for ten hours.
   defence: |
     Whoever hears of a rival before it can rely on a lock stops at once, unless half of those whom it asks count the lock.
-    So it loses an hour at most.
+    So it loses an hour and twice what news takes: less than two hours.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:
-    - {id: an-hour-at-most, metric: payments.worst_loss, over: every, at_most: 2.1}
+    - {id: two-hours-at-most, metric: payments.worst_loss, over: every, at_most: 4}
   controls:
     - {variant: serve-on, without: relying}
 network: {preset: omerta, nodes: 8, loss: off}
@@ -38,4 +39,7 @@ workload:
       - {type: lock, at: 92 min, lock: rival, by: thief, to: [mule], amount: 20 cr, told: [node_1, node_2, node_3, node_4, node_5, node_6, node_7]}
 variants:
   - {name: all-rules}
+  - {name: worst-times, set: {workload.attack.tries: 12}}
   - {name: serve-on, set: {workload.without: [rely]}}
+expect:
+  - {id: an-hour-at-most, variant: all-rules, metric: payments.worst_loss, over: every, at_most: 2.1}

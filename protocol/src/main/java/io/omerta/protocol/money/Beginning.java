@@ -49,8 +49,24 @@ public enum Beginning {
         return need <= belief.leftMicros(now) ? SOON : LATER;
     }
 
-    /** What a provider risks that begins before it can rely on a lock: until then at most an hour of service is lost. */
+    /** What a provider puts at risk that begins before it can rely on a lock: an hour of service. */
     public static long riskMicros(MoneyLock lock) {
         return Price.ofSeconds(MoneyTerms.HOUR, lock.rateMicros(), lock.amountMicros());
+    }
+
+    /**
+     * What must be at risk for it to go on while it cannot rely on the lock. An hour after it came a lock counts or is contested, and
+     * after two it is firm. If not, the provider hears too little to tell, or the money behind it may count with nobody else: then
+     * every hour is at risk like the first.
+     *
+     * @param mine what counts here, with others or without
+     * @param ageSeconds since the lock came and began
+     */
+    public static long riskMicros(MoneyLock lock, Books books, Settled mine, long ageSeconds) {
+        boolean isInTime = ageSeconds <= MoneyTerms.HOUR
+                || books.firm().counts(lock.id())
+                || ageSeconds <= 2L * MoneyTerms.HOUR && mine.counts(lock.id());
+        long hours = isInTime ? 1 : ageSeconds / MoneyTerms.HOUR + 1;
+        return Price.ofSeconds(hours * MoneyTerms.HOUR, lock.rateMicros(), lock.amountMicros());
     }
 }

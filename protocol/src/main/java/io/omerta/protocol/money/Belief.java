@@ -216,6 +216,41 @@ public final class Belief {
         }
     }
 
+    /** Whether belief and what is left of the allowance suffice to {@link #risk} so much, in place of what is at risk for the lock. */
+    public boolean canRisk(Hash lock, long riskMicros, PeerId consumer, Collection<PeerId> witnesses, long nowSeconds) {
+        expire(nowSeconds);
+        Risk booked = risks.get(lock);
+        settle(lock, 0);
+        boolean can = needMicros(riskMicros, consumer, witnesses, nowSeconds) <= leftMicros(nowSeconds);
+        if (booked != null) {
+            put(lock, booked);
+        }
+        return can;
+    }
+
+    /** Whether something is at risk because of a lock, but less than so much. */
+    public boolean risksLess(Hash lock, long micros) {
+        Risk risk = risks.get(lock);
+        return risk != null && risk.knownMicros() + risk.strangersMicros() < micros;
+    }
+
+    /**
+     * Raises what is at risk because of a lock to what was served for it. The rest is of the allowance if the lock has taken any of
+     * that, even beyond what is left.
+     *
+     * @return whether anything has changed
+     */
+    public boolean raise(Hash lock, long servedMicros) {
+        Risk risk = risks.get(lock);
+        if (risk == null || !risksLess(lock, servedMicros)) {
+            return false;
+        }
+        long known = risk.strangersMicros() == 0 ? servedMicros : risk.knownMicros();
+        settle(lock, 0);
+        put(lock, new Risk(risk.untilSeconds(), risk.names(), known, servedMicros - known, risk.isPaid()));
+        return true;
+    }
+
     /** Locks because of which something is at risk. */
     public List<Hash> risked() {
         return List.copyOf(risks.keySet());

@@ -1,6 +1,7 @@
 package io.omerta.protocol.money;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.wire.Hash;
@@ -72,6 +73,21 @@ class BeliefTest {
         assertEquals(CREDIT, belief.spareMicros(CONSUMER, 20 + Belief.RISK_SECONDS));
         assertEquals(2 * CREDIT, belief.leftMicros(20 + Belief.RISK_SECONDS));
         assertTrue(belief.riskOf(lock(1)).isEmpty());
+    }
+
+    @Test
+    void whatIsServedBeyondTheRiskIsCarriedByTheAllowanceIfThatCarriesAny() {
+        belief.deal(CONSUMER, 5 * CREDIT, 0);
+        belief.risk(lock(1), 2 * CREDIT, CONSUMER, List.of(), 10);
+        assertFalse(belief.raise(lock(1), 2 * CREDIT));
+        assertTrue(belief.raise(lock(1), 4 * CREDIT));
+        assertEquals(CREDIT, belief.spareMicros(CONSUMER, 10));
+        assertEquals(2 * CREDIT, belief.leftMicros(10));
+
+        belief.risk(lock(2), 3 * CREDIT / 2, CONSUMER, List.of(), 10);
+        assertTrue(belief.raise(lock(2), 5 * CREDIT / 2));
+        assertEquals(CREDIT / 2, belief.leftMicros(10));
+        assertFalse(belief.raise(lock(3), CREDIT), "nothing is at risk with a lock that is relied on");
     }
 
     @Test

@@ -173,6 +173,23 @@ class MoneyAcrossSessionsTest {
     }
 
     @Test
+    void theSecondHourIsAtRiskTooUntilTheLockIsFirmAlsoAfterARestart() {
+        Hash session = harness.lock(10 * CREDIT, 5, false);
+        harness.runSeconds(90 * 60);
+        MoneyScripts.stop(harness, session);
+        harness.runSeconds(60);
+        harness.provider().restart();
+
+        Hash lock = (Hash) of(session, "lock_hash");
+        assertEquals(
+                1.5 * RATE,
+                harness.provider().money.belief().riskOf(lock).orElseThrow().knownMicros(),
+                RATE / 60.0);
+        harness.runSeconds(3 * HOUR);
+        assertTrue(harness.provider().money.belief().riskOf(lock).isEmpty());
+    }
+
+    @Test
     void aLockThatIsClosedBeforeItsMachineBeginsIsNotServed() {
         MoneyHarness strangers = MoneyHarness.ofStrangers(1);
         Hash session = strangers.lock(10 * CREDIT, 5, false);

@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelection;
 import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.network.payment.AttackSpec;
 import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.workload.SessionsSpec;
@@ -45,6 +46,7 @@ public final class IdleSettings {
                 IdleSessionKeys.add(scenario, spec, idle);
             } else if (mesh.workload() instanceof PaymentsSpec payments) {
                 addLateMoves(payments, idle);
+                addLocksWithoutStamp(payments, idle);
             }
         }
         return idle;
@@ -58,6 +60,29 @@ public final class IdleSettings {
             idle.add(late + " of workload.attack.moves " + (late == 1 ? "comes" : "come")
                     + " too late: the books are audited after " + TimeUnit.SECONDS.toDays(spec.auditSeconds())
                     + " d; raise workload.days");
+        }
+    }
+
+    /** Who means a lock to be uncovered makes it so by more than a stamp. */
+    private static void addLocksWithoutStamp(PaymentsSpec spec, List<String> idle) {
+        Map<String, Long> most = new LinkedHashMap<>();
+        spec.attack().accounts().forEach(account -> most.put(account.name(), account.moneyMicros()));
+        List<AttackSpec.Lock> locks = spec.attack().moves().stream()
+                .filter(AttackSpec.Lock.class::isInstance)
+                .map(AttackSpec.Lock.class::cast)
+                .toList();
+        locks.forEach(lock -> lock.to().forEach(provider -> most.merge(provider, lock.amountMicros(), Long::sum)));
+        List<String> labels = locks.stream()
+                .filter(lock -> {
+                    long left = most.getOrDefault(lock.by(), 0L) - lock.amountMicros();
+                    return left >= 0 && left < spec.stampMicros();
+                })
+                .map(AttackSpec.Lock::label)
+                .toList();
+        if (!labels.isEmpty()) {
+            idle.add("the lock " + labels.get(0) + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more")
+                    + " of workload.attack.moves cannot count in full: nothing is left for the stamp;"
+                    + " lock less than the account has, or set workload.stamp to 0 cr");
         }
     }
 

@@ -86,6 +86,23 @@ class IdleSettingsTest {
                 idle::toString);
     }
 
+    @ParameterizedTest
+    @CsvSource({"10 cr, 10 cr, 2", "10.01 cr, 10 cr, 1", "10.01 cr, 9 cr, 0", "1 cr, 20 cr, 0"})
+    void locksThatLeaveNothingForTheirStamps(String money, String passedOn, int locks) {
+        List<String> idle = IdleSettings.of(Runs.scenario(
+                SESSIONS,
+                "workload={type: payments, attack: {accounts: [{name: thief, money: " + money + "}], moves: ["
+                        + "{type: lock, lock: one, at: 0 s, by: thief, to: [mule], amount: 10 cr},"
+                        + " {type: lock, lock: two, at: 3 h, by: mule, to: [node_0], amount: " + passedOn + "}]}}"));
+
+        assertEquals(
+                List.of(List.of(), List.of("the lock two"), List.of("the lock one and 1 more"))
+                        .get(locks),
+                idle.stream()
+                        .map(each -> each.replaceAll(".*(the lock .*) of workload.*", "$1"))
+                        .toList());
+    }
+
     @Test
     void aLockWithTooFewMeters() {
         RunResult none = run(2, "workload.metered.away={meters: {count: 3}, limit: 1 cr}");

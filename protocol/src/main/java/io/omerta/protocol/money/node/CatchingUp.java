@@ -78,11 +78,14 @@ final class CatchingUp {
         return longestNapSeconds > MoneyTerms.DAY;
     }
 
+    /** Whether it has ever been away for more than an hour, or has joined later than that. */
+    boolean hasSlept() {
+        return longestNapSeconds > MoneyTerms.HOUR;
+    }
+
     /** An account seems to lack a lock, or money. */
     void doubt(PeerId account) {
-        if (longestNapSeconds > MoneyTerms.HOUR
-                && node.terms().rules().contains(MoneyRule.VOUCH)
-                && balances.doubt(account)) {
+        if (hasSlept() && node.terms().rules().contains(MoneyRule.VOUCH) && balances.doubt(account)) {
             dueSeconds = 0;
         }
     }

@@ -6,7 +6,6 @@ import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Price;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Spending;
 import io.omerta.protocol.money.node.HeldStatements.Held;
@@ -32,6 +31,9 @@ import java.util.TreeMap;
 final class Dealings {
     /** Books settle what is due at their next input. */
     private static final long SETTLED_SECONDS = 60;
+
+    /** After so long a lock counts with others if it ever does, and there is time to ask them twice before it is two hours old. */
+    private static final long ASKS_SECONDS = 95 * 60;
 
     /** Payments between this peer and another, in locks that still change. */
     private final Map<Hash, Long> notedMicros = new LinkedHashMap<>();
@@ -203,13 +205,19 @@ final class Dealings {
             if (held != null
                     && held.lock.provider().equals(node.identity().peerId())
                     && now < held.lock.serveUntilSeconds()
-                    && now > held.heardSeconds + 2L * MoneyTerms.HOUR
+                    && needsOthers(held)
                     && held.claims.stream().noneMatch(HeldStatements.Shown::isLast)
                     && !relies(id)) {
                 locks.add(held.lock);
             }
         }
         return locks;
+    }
+
+    /** Where the money is not firm, it asks so early that the answers are there when the lock has had its two hours. */
+    private boolean needsOthers(Held held) {
+        return node.nowSeconds() > held.heardSeconds + 2L * MoneyTerms.HOUR
+                || ageSeconds(held) > ASKS_SECONDS && node.books().firm().freeAfterMicros(held.lock.id()) < 0;
     }
 
     /** Whether a lock can be relied on without anybody's word. */
@@ -234,37 +242,41 @@ final class Dealings {
 
     Beginning begins(Hash lock) {
         boolean relied = relies(lock);
-        Beginning beginning = Beginning.of(lock, node.books(), mine(lock), relied, node.belief());
-        return beginning == Beginning.NEVER || relied || mayGoOn(lock) ? beginning : Beginning.NEVER;
+        Settled mine = mine(lock);
+        Beginning beginning = Beginning.of(lock, node.books(), mine, relied, node.belief());
+        Held held = node.held(lock);
+        if (beginning == Beginning.NEVER || held == null) {
+            return beginning;
+        }
+        if (!relied) {
+            return mayGoOn(held, mine) ? beginning : Beginning.NEVER;
+        }
+        // Who has slept has little money that is firm, and depends on those whom it asks anyway.
+        if (node.belief().risksLess(lock, held.lock.amountMicros())
+                && !node.books().firm().counts(lock)
+                && !node.catchingUp().hasSlept()) {
+            riskWithVoices(held.lock);
+        }
+        return beginning;
     }
 
-    /**
-     * An hour after it came a lock is good or contested, for whoever was awake. Who hears too little to tell may hear of a rival never:
-     * each further hour that it serves is at risk like the first, and it stops when neither belief nor its allowance covers them all.
-     */
-    private boolean mayGoOn(Hash id) {
-        Held held = node.held(id);
-        Belief belief = node.belief();
-        Belief.Risk booked = belief.riskOf(id).orElse(null);
-        long since = held == null ? 0 : node.nowSeconds() - held.heardSeconds - SETTLED_SECONDS;
-        if (held == null || booked == null || since <= MoneyTerms.HOUR || mine(id).counts(id)) {
-            return true;
-        }
+    /** A provider that cannot rely on a lock stops when neither belief nor its allowance covers what is at risk by now. */
+    private boolean mayGoOn(Held held, Settled mine) {
         MoneyLock lock = held.lock;
-        long hours = since / MoneyTerms.HOUR + 1;
-        long micros = Price.ofSeconds(hours * MoneyTerms.HOUR, lock.rateMicros(), lock.amountMicros());
-        if (booked.knownMicros() + booked.strangersMicros() >= micros) {
+        long micros = Beginning.riskMicros(lock, node.books(), mine, ageSeconds(held) - SETTLED_SECONDS);
+        if (micros <= Beginning.riskMicros(lock) || !node.belief().risksLess(lock.id(), micros)) {
             return true;
         }
-        long now = node.nowSeconds();
-        belief.settle(id, 0);
-        long need = belief.needMicros(micros, lock.account(), node.books().vouching(lock), now);
-        if (need > belief.leftMicros(now)) {
-            belief.put(id, booked);
+        if (!node.belief()
+                .canRisk(lock.id(), micros, lock.account(), node.books().vouching(lock), node.nowSeconds())) {
             return false;
         }
         book(lock, micros);
         return true;
+    }
+
+    private long ageSeconds(Held held) {
+        return node.nowSeconds() - Math.max(held.heardSeconds, held.lock.startSeconds());
     }
 
     Beginning wouldBegin(MoneyLock next) {
@@ -343,6 +355,16 @@ final class Dealings {
             node.belief().riskOf(id).ifPresent(risk -> node.write(atRisk(id, risk)));
         }
         return lock.isPresent();
+    }
+
+    /** What was served is at risk in place of what was expected: also if it is more, as long as it may be voided. */
+    void served(Hash lock, long micros) {
+        boolean isSafe = node.books().firm().counts(lock) && !node.books().hasRival(lock) || relies(lock);
+        if (!isSafe && node.belief().raise(lock, micros)) {
+            node.belief().riskOf(lock).ifPresent(risk -> node.write(atRisk(lock, risk)));
+        } else {
+            settle(lock, micros);
+        }
     }
 
     /** Gives back what is at risk because of a lock, but for what was served and not paid. */

@@ -379,7 +379,7 @@ public final class MoneyNatives {
     /** What was served stays at risk until the lock can be relied on: a rival can still void it. */
     private Optional<Struct> close(Hash lock, long owedMicros) {
         Optional<Struct> closing = promises.close(lock);
-        closing.ifPresent(signed -> dealings.settle(lock, Math.max(owedMicros, number(signed.get(1)))));
+        closing.ifPresent(signed -> dealings.served(lock, Math.max(owedMicros, number(signed.get(1)))));
         return closing;
     }
 

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
@@ -95,7 +96,9 @@ final class Sale {
         switch (step) {
             case LOOK -> look(seconds);
             case SHOW -> {
-                if (!over) {
+                if (!over && !mayGoOn(seconds)) {
+                    end(seconds);
+                } else if (!over) {
                     served = seconds - begunAt;
                     surroundings.show(seller, new Claim(lock.id(), servedMicros(), false), seconds);
                     surroundings.later(Math.min(endsAt, seconds + HOUR), seller, Step.SHOW);
@@ -165,12 +168,42 @@ final class Sale {
         surroundings.later(latest + 3 * HOUR + 1, seller, Step.SETTLE);
     }
 
+    /** Whether it can rely on the lock by now, or has enough belief or allowance for the next hour. */
+    private boolean mayGoOn(long seconds) {
+        Books books = seller.books(seconds);
+        Belief belief = seller.belief();
+        // It looks once an hour, and decides for the hour to come.
+        long micros = Beginning.riskMicros(lock, books, books.own(), seconds + 1 - heardAt);
+        if (relied
+                || seconds >= endsAt
+                || micros <= Beginning.riskMicros(lock)
+                || !belief.risksLess(lock.id(), micros)) {
+            return true;
+        }
+        Opinion opinion = society.ask(seller, lock, seconds);
+        if (relies(opinion, seconds, society.awake().wasAwake(seller.number(), 0, seconds))) {
+            return true;
+        }
+        micros = Beginning.riskMicros(lock, books, opinion.settled(), seconds + 1 - heardAt);
+        long now = seller.clock(seconds);
+        if (!belief.canRisk(lock.id(), micros, lock.account(), books.vouching(lock), now)) {
+            return false;
+        }
+        belief.risk(lock.id(), micros, lock.account(), books.vouching(lock), now);
+        return true;
+    }
+
     private boolean relies(Opinion opinion, long seconds) {
+        return relies(opinion, seconds, true);
+    }
+
+    /** @param voicesCarry whether the amount is put at risk with those on whose word it relies */
+    private boolean relies(Opinion opinion, long seconds, boolean voicesCarry) {
         Books books = seller.books(seconds);
         long now = seller.clock(seconds);
         relied = books.relies(lock.id(), opinion.settled(), opinion.said(), peer -> seller.belief()
                 .spareMicros(peer, now));
-        if (relied && !books.firm().counts(lock.id())) {
+        if (relied && voicesCarry && !books.firm().counts(lock.id())) {
             List<PeerId> voices = new ArrayList<>();
             opinion.said().forEach((peer, counts) -> {
                 if (counts) {
@@ -186,15 +219,21 @@ final class Sale {
         if (!over) {
             over = true;
             served = seconds - begunAt;
+            if (!relied && !seller.books(seconds).firm().counts(lock.id())) {
+                seller.belief().raise(lock.id(), servedMicros());
+            }
             surroundings.show(seller, new Claim(lock.id(), servedMicros(), true), seconds);
         }
     }
 
     /** All that can still come of the lock has come. */
     private void settle(long seconds) {
-        long paid = seller.books(seconds).own().paidMicros(lock.id());
+        Books books = seller.books(seconds);
+        long paid = books.own().counts(lock.id()) ? books.own().paidMicros(lock.id()) : 0;
         long now = seller.clock(seconds);
-        seller.belief().settle(lock.id(), Math.max(0, servedMicros() - paid));
+        // What counts here and is not firm may count with nobody else.
+        seller.belief()
+                .settle(lock.id(), Math.max(0, servedMicros() - (books.firm().counts(lock.id()) ? paid : 0)));
         seller.belief().deal(lock.account(), paid, now);
     }
 }

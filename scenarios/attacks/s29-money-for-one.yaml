@@ -1,0 +1,46 @@
+# yaml-language-server: $schema=../scenario.schema.json
+schema_version: 2
+name: s29-money-for-one
+title: Money that counts with one provider alone, spent there by another name
+description: |
+  An account pays a name of its own, and shows the payment to one provider first and its rival to everybody else. The payment
+  counts with that provider and with nobody else. Hours later the name hires the provider's machine for a day, as a stranger. Its lock has
+  no rival. An hour costs 2 credits, which is all the provider's allowance.
+replications: 50
+attack:
+  id: S29
+  attacker: an account with 50 credits, and free names
+  idea: |
+    The provider begins for an hour's risk, and sees no reason to stop: nothing contradicts the lock that it serves.
+  defence: |
+    A lock that is not firm after two hours is served on only if half of those whom the provider asks count it, or as far as belief
+    and allowance carry every hour of it.
+  happened:
+    - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
+  resisted:
+    - {id: two-hours-at-most, metric: payments.worst_loss, over: every, at_most: 4}
+  controls:
+    - {variant: serve-on, without: relying}
+  measures: {return: payments.worst_loss}
+network: {preset: omerta, nodes: 8, loss: off}
+workload:
+  type: payments
+  days: 5
+  balance: 0 cr
+  hourly_rate: 2 cr
+  acquaintances: 7
+  dealt: 20 cr
+  allowance: 2 cr
+  waits: false
+  news: {within: 29 min, held_back: true}
+  attack:
+    accounts: [{name: thief, money: 50 cr}]
+    tries: 12
+    moves:
+      - {type: lock, at: 1 h, lock: gift, by: thief, to: [mule], amount: 49 cr, for: 1 h, told: [node_0]}
+      - {type: claim, at: 61 min, lock: gift, total: 49 cr, last: true, told: [node_0]}
+      - {type: lock, at: 100 min, lock: rival, by: thief, to: [other], amount: 2 cr, told: [node_1, node_2, node_3, node_4, node_5, node_6, node_7]}
+      - {type: lock, at: 5 h, lock: sale, by: mule, to: [node_0], amount: 48 cr, for: 24 h}
+variants:
+  - {name: all-rules}
+  - {name: serve-on, set: {workload.without: [rely]}}
