@@ -5,16 +5,17 @@ title: Money that counts with one provider alone, spent there by another name
 description: |
   An account pays a name of its own, and shows the payment to one provider first and its rival to everybody else. The payment
   counts with that provider and with nobody else. Hours later the name hires the provider's machine for a day, as a stranger. Its lock has
-  no rival. An hour costs 2 credits, which is all the provider's allowance.
+  no rival. An hour costs 2 credits, which is all the provider's allowance. In the second variant it hires the machine again and again.
 replications: 50
 attack:
   id: S29
   attacker: an account with 50 credits, and free names
   idea: |
-    The provider begins for an hour's risk, and sees no reason to stop: nothing contradicts the lock that it serves.
+    The provider begins for an hour's risk, and sees no reason to stop: nothing contradicts the lock that it serves. And what
+    it was paid makes it believe the name for as much.
   defence: |
     A lock that is not firm after two hours is served on only if half of those whom the provider asks count it, or as far as belief
-    and allowance carry every hour of it.
+    and allowance carry every hour of it. Money that is not firm earns belief only if that half counts it.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:
@@ -43,4 +44,7 @@ workload:
       - {type: lock, at: 5 h, lock: sale, by: mule, to: [node_0], amount: 48 cr, for: 24 h}
 variants:
   - {name: all-rules}
+  - name: little-by-little
+    set:
+      workload.attack.moves[3]: {type: lock, at: 5 h, times: 12, every: 7 h, lock: "sale-{n}", by: mule, after: "sale-{n-1}", to: [node_0], amount: 3.9 cr, for: 3 h}
   - {name: serve-on, set: {workload.without: [rely]}}

@@ -305,6 +305,22 @@ public final class Books {
                 || lock.firm.counts && lock.backing == HeardLock.Backing.FIRM) {
             return true;
         }
+        long yes = majorityMicros(said, beliefMicros);
+        boolean enough =
+                yes >= (records.terms.has(MoneyRule.WEIGHT) ? lock.known().amountMicros() : 0);
+        return enough && mine.counts(id) && lock.firm.quiet;
+    }
+
+    /**
+     * Whether what a lock pays this peer makes it believe the owner: the money behind it is firm, or at least half of those who were
+     * asked count the lock. Money that counts here alone is worth nothing.
+     */
+    public boolean earnsBelief(Hash id, Map<PeerId, Boolean> said, ToLongFunction<PeerId> beliefMicros) {
+        return firm.freeAfterMicros(id) >= 0 || majorityMicros(said, beliefMicros) > 0;
+    }
+
+    /** What those who say yes are believed for; below 0 if the others are believed for more. */
+    private static long majorityMicros(Map<PeerId, Boolean> said, ToLongFunction<PeerId> beliefMicros) {
         long yes = 0;
         long all = 0;
         for (Map.Entry<PeerId, Boolean> answer : said.entrySet()) {
@@ -312,8 +328,7 @@ public final class Books {
             all += belief;
             yes += answer.getValue() ? belief : 0;
         }
-        boolean enough = yes >= lock.known().amountMicros() || !records.terms.has(MoneyRule.WEIGHT);
-        return 2 * yes >= all && enough && mine.counts(id) && lock.firm.quiet;
+        return 2 * yes >= all ? yes : -1;
     }
 
     /**

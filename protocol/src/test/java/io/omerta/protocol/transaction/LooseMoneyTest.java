@@ -35,6 +35,10 @@ class LooseMoneyTest {
         return (Hash) harness.variable(consumer, "00", session, "Consumer", "lock_hash");
     }
 
+    private long believedMicros() {
+        return harness.provider().money.belief().believedMicros(harness.peer(BUYER), harness.nowMillis() / 1_000);
+    }
+
     /** The provider asks what its books want to know, as a whole peer does. */
     private void runAMinute() {
         harness.provider().money.question().ifPresent(question -> {
@@ -99,6 +103,8 @@ class LooseMoneyTest {
         assertEquals("ENDED", harness.state(PROVIDER, "01", session, "Provider"));
         long owed = ((Value.Int) harness.variable(PROVIDER, "01", session, "Provider", "owed")).value();
         assertEquals(2.0 * RATE, owed, RATE / 20.0);
+        assertEquals(owed, harness.paid(PROVIDER, lockOf(BUYER, session)), RATE / 20.0);
+        assertEquals(RATE, believedMicros(), "what counts here alone earns no belief");
     }
 
     @Test
@@ -114,6 +120,19 @@ class LooseMoneyTest {
                 harness.provider().money.belief().riskOf(lockOf(BUYER, session)).orElseThrow();
         assertEquals(10 * RATE, risk.knownMicros());
         assertTrue(risk.names().contains(harness.peer(2)));
+    }
+
+    @Test
+    void aShortSessionEarnsBeliefOnceOthersSayThatItsMoneyCounts() {
+        giveContested(70 * MINUTE);
+        Hash session = hire();
+        harness.trigger(BUYER, MoneyScripts.key("01@2", session, "Consumer"), "stop", new Value.EnumMember("DONE"));
+        for (int minute = 0; minute < 80; minute++) {
+            runAMinute();
+        }
+
+        assertTrue(believedMicros() > RATE);
+        assertEquals(RATE + harness.paid(2, lockOf(BUYER, session)), believedMicros());
     }
 
     @Test

@@ -176,7 +176,8 @@ final class CatchingUp {
             Collections.rotate(missed, -turn);
             turn = (turn + ASKED_MAX) % missed.size();
         }
-        return Stream.concat(node.dealings().unrelied().stream(), missed.stream())
+        return Stream.of(node.dealings().unrelied(), missed, node.dealings().unconfirmed())
+                .flatMap(List::stream)
                 .distinct()
                 .limit(ASKED_MAX)
                 .toList();

@@ -156,7 +156,7 @@ final class Dealings {
                 PeerId other = lock.get().account().equals(self)
                         ? lock.get().provider()
                         : lock.get().account();
-                if (more > 0) {
+                if (more > 0 && earnsBelief(lock.get())) {
                     node.write(new MoneyEntry(
                             Kind.DEALT,
                             node.nowSeconds(),
@@ -173,6 +173,24 @@ final class Dealings {
                 settle(risked, 0);
             }
         }
+    }
+
+    private boolean earnsBelief(MoneyLock lock) {
+        return lock.account().equals(node.identity().peerId())
+                || node.books().earnsBelief(lock.id(), node.words().said(lock.id()), name -> node.belief()
+                        .believedMicros(name, node.nowSeconds()));
+    }
+
+    /** Locks that have paid this peer, and are not dealt before others say that they count. */
+    List<MoneyLock> unconfirmed() {
+        Settled own = node.books().own();
+        List<MoneyLock> locks = new ArrayList<>();
+        notedMicros.forEach((id, micros) -> {
+            if (own.paidMicros(id) > micros && own.counts(id)) {
+                node.books().lock(id).filter(lock -> !earnsBelief(lock)).ifPresent(locks::add);
+            }
+        });
+        return locks;
     }
 
     private boolean isPaidAhead(Hash lock) {

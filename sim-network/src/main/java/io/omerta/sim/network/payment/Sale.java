@@ -9,6 +9,8 @@ import io.omerta.protocol.money.Price;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * What an honest provider makes of one lock in its favour: it decides when to serve, shows its receipts, stops if the money is
@@ -234,6 +236,15 @@ final class Sale {
         // What counts here and is not firm may count with nobody else.
         seller.belief()
                 .settle(lock.id(), Math.max(0, servedMicros() - (books.firm().counts(lock.id()) ? paid : 0)));
-        seller.belief().deal(lock.account(), paid, now);
+        ToLongFunction<PeerId> belief = peer -> seller.belief().believedMicros(peer, now);
+        if (paid > 0
+                && (books.earnsBelief(lock.id(), new TreeMap<>(), belief)
+                        || books.earnsBelief(
+                                lock.id(),
+                                society.ask(seller, lock, seconds, AwakeTimes.DAY)
+                                        .said(),
+                                belief))) {
+            seller.belief().deal(lock.account(), paid, now);
+        }
     }
 }
