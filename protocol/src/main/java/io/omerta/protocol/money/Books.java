@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * #advance}. Each statement costs what it touches, never the whole history. Mutable; owned by one peer.
  */
 public final class Books {
+    /** Two hours for a lock and its claims to become firm, and one for news and clocks. */
+    private static final long LATE_SECONDS = 3L * MoneyTerms.HOUR;
+
     private final Records records;
     private final Layer own;
     private final Layer firm;
@@ -77,10 +80,25 @@ public final class Books {
 
     /**
      * Hears a lock where claims travel only behind their lock: however late it comes, they have an hour to follow before the rest goes
-     * back to the owner.
+     * back to the owner. One that comes in the last three hours of being passed on, or later, may never reach the others: it becomes firm only
+     * if it is {@link #adopt adopted} within its two hours.
      */
     public boolean hearBeforeClaims(MoneyLock lock, Collection<PeerId> signers, long seconds) {
-        return hear(lock, signers, seconds, Math.max(seconds, lock.deadlineSeconds()));
+        boolean isNew = !isKnown(lock.id());
+        boolean isNews = hear(lock, signers, seconds, Math.max(seconds, lock.deadlineSeconds()));
+        HeardLock heard = records.known(lock.id());
+        if (isNew && heard != null) {
+            heard.isLate = heard.heardSeconds > lock.keptUntilSeconds() - LATE_SECONDS;
+        }
+        return isNews;
+    }
+
+    /** A lock that has just been heard is a rival to others, but counts only if it is {@link #adopt adopted}. */
+    public void doubt(Hash id) {
+        HeardLock lock = records.known(id);
+        if (lock != null) {
+            lock.isDoubted = true;
+        }
     }
 
     private boolean hear(MoneyLock lock, Collection<PeerId> signers, long seconds, long claimsUntilSeconds) {

@@ -37,6 +37,12 @@ final class HeardLock {
 
     Backing backing = Backing.OPEN;
 
+    /** Whether it has come so late that others may have refused it for its age. */
+    boolean isLate;
+
+    /** Whether its own hour makes nothing of it. */
+    boolean isDoubted;
+
     /** Who has signed it, first heard first. */
     List<Signing> signings = List.of();
 

@@ -87,10 +87,14 @@ final class Layer extends Settling {
         } else if (due.ends()) {
             standing.over = true;
             lowerCap(account, lock, standing, Verdict.mostClaimed(records.terms, lock, end));
-        } else if (!lock.hasRivalBy(end, account)) {
+        } else if (!lock.hasRivalBy(end, account) && hourSuffices(lock)) {
             standing.quiet = true;
             changed(account);
         }
+    }
+
+    private boolean hourSuffices(HeardLock lock) {
+        return lock.afterHour.adopted || !lock.isDoubted && (hours == 1 || !lock.isLate);
     }
 
     /** Takes a lock for quiet, with amounts that others have found. */

@@ -65,7 +65,7 @@ public record MoneyLock(
     }
 
     /** Until when the hour of a claim must be over for it to count for the provider. */
-    long deadlineSeconds() {
+    public long deadlineSeconds() {
         return serveUntilSeconds + 2L * MoneyTerms.HOUR;
     }
 

@@ -105,6 +105,7 @@ public final class PrimitiveKernel implements EventKernel {
         }
         String why = timeNanos > MAX_TIME_NANOS
                 ? "beyond the last time that can be scheduled, " + VirtualTime.format(MAX_TIME_NANOS)
+                        + "; a run has 146 years: shorten its times, or give it a duration"
                 : "before now, " + VirtualTime.format(now);
         return new IllegalArgumentException(
                 "event " + name + " cannot be scheduled at " + VirtualTime.format(timeNanos) + ": that is " + why);

@@ -45,8 +45,8 @@ final class Hearing {
 
     /** How a statement has come. */
     interface Context {
-        /** Whether this peer has asked for it: then it takes what is too old to be passed on. */
-        boolean isAsked();
+        /** Whether this peer wants a lock, and claims on it, however old they are. */
+        boolean isWanted(MoneyLock lock);
 
         /** Whether others whom this peer believes vouch for a lock. */
         boolean isVouchedFor(Hash lock);
@@ -58,7 +58,7 @@ final class Hearing {
     /** Passed on by a neighbour. */
     private final Context gossip = new Context() {
         @Override
-        public boolean isAsked() {
+        public boolean isWanted(MoneyLock lock) {
             return false;
         }
 
@@ -76,13 +76,15 @@ final class Hearing {
     private final Books books;
     private final StatementReader reader;
     private final HeldStatements held;
+    private final OldLocks old;
     private final Listener listener;
     private final WaitingStatements waiting = new WaitingStatements();
 
-    Hearing(Books books, StatementReader reader, HeldStatements held, Listener listener) {
+    Hearing(Books books, StatementReader reader, HeldStatements held, OldLocks old, Listener listener) {
         this.books = books;
         this.reader = reader;
         this.held = held;
+        this.old = old;
         this.listener = listener;
     }
 
@@ -121,7 +123,7 @@ final class Hearing {
         if (!lock.isWellFormed(books.terms())) {
             return refuse(StatementRefusal.OUT_OF_RANGE);
         }
-        if (isTooOld(lock, nowSeconds) && !asked.isAsked()) {
+        if (!old.takes(lock, nowSeconds) && !asked.isWanted(lock)) {
             return refuse(StatementRefusal.TOO_OLD);
         }
         Hash before = lock.before();
@@ -133,6 +135,7 @@ final class Hearing {
         }
         int rivals = books.followers(lock);
         if (rivals > 1 && !asked.isVouchedFor(id) || books.isEnded(lock.account())) {
+            old.passOnRivals(lock);
             return refuse(StatementRefusal.NO_PLACE);
         }
         boolean mayCount = before == null || books.isUncontested(before);
@@ -150,6 +153,7 @@ final class Hearing {
         }
         books.hearBeforeClaims(lock, signed.signers(), nowSeconds);
         Held added = held.add(lock, StatementReader.encode(signed.struct()), books.nowSeconds());
+        old.entered(added);
         listener.heard(signed.struct(), added, added.mark, isRival);
     }
 
@@ -175,6 +179,7 @@ final class Hearing {
             if (held.get(signed.lock().id()) == null
                     && books.hearBeforeClaims(signed.lock(), signed.signers(), seconds)) {
                 Held added = held.add(signed.lock(), StatementReader.encode(statement), seconds);
+                old.entered(added);
                 listener.heard(statement, added, added.mark, isRival);
             }
         } else {
@@ -183,10 +188,6 @@ final class Hearing {
                 add(statement, on, reader.verifiedClaim(statement, on.lock), seconds);
             }
         }
-    }
-
-    private static boolean isTooOld(MoneyLock lock, long nowSeconds) {
-        return nowSeconds > lock.keptUntilSeconds();
     }
 
     /** Neighbours need not bring it again. */
@@ -234,7 +235,7 @@ final class Hearing {
             waiting.addClaim(id, statement);
             return Result.WAITS;
         }
-        if (isTooOld(on.lock, nowSeconds) && !asked.isAsked()) {
+        if (nowSeconds > on.passedUntilSeconds && !asked.isWanted(on.lock)) {
             return refuse(StatementRefusal.TOO_OLD);
         }
         Optional<Claim> claimed = StatementReader.claim(statement);
@@ -281,7 +282,7 @@ final class Hearing {
     void forget(long nowSeconds) {
         List<Held> forgotten = new ArrayList<>();
         for (Held next : held.all()) {
-            if (isTooOld(next.lock, nowSeconds)) {
+            if (nowSeconds > next.passedUntilSeconds) {
                 held.retire(next);
                 if (!books.isKnown(next.lock.id())) {
                     forgotten.add(next);

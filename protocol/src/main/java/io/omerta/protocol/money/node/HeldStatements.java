@@ -39,6 +39,7 @@ final class HeldStatements {
         final long heardSeconds;
         final List<Shown> claims = new ArrayList<>(2);
         Mark mark;
+        long passedUntilSeconds;
         boolean isRetired;
 
         /** What was adopted of it, and when: each step may have covered a lock. */
@@ -49,6 +50,7 @@ final class HeldStatements {
             this.statement = statement;
             this.heardSeconds = heardSeconds;
             this.mark = Mark.of(lock.id());
+            this.passedUntilSeconds = lock.keptUntilSeconds();
         }
     }
 
@@ -164,6 +166,17 @@ final class HeldStatements {
         held.isRetired = true;
         byMark.remove(held.mark);
         marks.remove(held.mark);
+    }
+
+    /** Passes a lock and its claims on until then at least, also if that had ended. */
+    void passOn(Held held, long untilSeconds) {
+        if (untilSeconds > held.passedUntilSeconds) {
+            held.passedUntilSeconds = untilSeconds;
+            if (held.isRetired) {
+                held.isRetired = false;
+                mark(held, held.mark);
+            }
+        }
     }
 
     void remove(Held held) {

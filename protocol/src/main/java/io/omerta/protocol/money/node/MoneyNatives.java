@@ -211,15 +211,19 @@ public final class MoneyNatives {
         return result == Hearing.Result.NEW || result == Hearing.Result.KNOWN;
     }
 
-    /** Locks that everybody else may know already: they may be older than what is passed on. */
-    private boolean hearLine(ValueList locks) {
+    /** Locks that everybody else may know already: those that are no longer passed on may be forgotten here, and need not be taken. */
+    boolean hearLine(ValueList locks) {
         for (Value signed : locks.elements()) {
             Hearing.Result result = node.hearAsked((Struct) signed);
-            if (result != Hearing.Result.NEW && result != Hearing.Result.KNOWN) {
+            if (result != Hearing.Result.NEW && result != Hearing.Result.KNOWN && !isOld((Struct) signed)) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean isOld(Struct signed) {
+        return node.reader().lock((Struct) signed.get(0)).keptUntilSeconds() < node.nowSeconds();
     }
 
     private Value convicted(Hash lock, ValueList totals) {

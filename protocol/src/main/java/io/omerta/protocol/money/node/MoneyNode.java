@@ -75,7 +75,12 @@ public final class MoneyNode {
         this.belief = new Belief(setup.terms(), setup.rateMicros());
         this.reader = new StatementReader(identity.hasher(), identity.verifier());
         this.held = new HeldStatements(identity.hasher());
-        this.hearing = new Hearing(books, reader, held, new News());
+        this.hearing = new Hearing(
+                books,
+                reader,
+                held,
+                new OldLocks(identity.peerId(), books, held, () -> catchingUp().hasGap()),
+                new News());
         this.spreading =
                 new Spreading(held, new SeededSampling(identity.hasher().hash(DRAWS, ValueList.of(identity.secret()))));
         this.promises = new Promises(this);
@@ -287,7 +292,7 @@ public final class MoneyNode {
         return hearing.hear(statement, nowSeconds);
     }
 
-    /** Hears what this peer has asked for: also what is too old to be passed on. */
+    /** Hears what this peer has asked for: however old, if it is of its own account or vouched for. */
     Hearing.Result hearAsked(Struct statement) {
         return hearing.hear(statement, nowSeconds, new Asked());
     }
@@ -374,8 +379,8 @@ public final class MoneyNode {
     /** Statements that this peer has asked for, with what others have told of what it missed. */
     private final class Asked implements Hearing.Context {
         @Override
-        public boolean isAsked() {
-            return true;
+        public boolean isWanted(MoneyLock lock) {
+            return lock.account().equals(identity.peerId()) || isVouchedFor(lock.id());
         }
 
         @Override
