@@ -419,6 +419,23 @@ public final class Books {
         return true;
     }
 
+    /**
+     * Whether a lock before this one has a rival. Even if it is firm here, it may have lost elsewhere: where it was not covered, it was
+     * not heard until its rival came.
+     */
+    public boolean followsRivals(MoneyLock next) {
+        MoneyAccount account = records.accounts.get(next.account());
+        if (account == null || !account.mayHaveRivals || next.before() == null) {
+            return false;
+        }
+        for (HeardLock lock = records.known(next.before()); lock != null && lock.lock != null; lock = lock.before) {
+            if (isFollowed(lock.known())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private @Nullable HeardLock after(MoneyLock next) {
         MoneyAccount account = records.accounts.get(next.account());
         if (account != null && account.beginsWith(next)) {

@@ -266,6 +266,9 @@ final class Dealings {
         if (beginning == Beginning.NEVER || held == null) {
             return beginning;
         }
+        if (node.books().followsRivals(held.lock)) {
+            return Beginning.NEVER; // a liar is excluded only if it was believed
+        }
         if (!relied) {
             return mayGoOn(held, mine) ? beginning : Beginning.NEVER;
         }
@@ -302,7 +305,7 @@ final class Dealings {
         if (beginning == Beginning.NEVER) {
             node.catchingUp().doubt(next.account());
         }
-        return beginning;
+        return node.books().followsRivals(next) ? Beginning.NEVER : beginning;
     }
 
     /**

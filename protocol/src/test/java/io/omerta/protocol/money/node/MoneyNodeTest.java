@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementWriter;
@@ -79,6 +81,27 @@ class MoneyNodeTest {
         mesh.runMinutes(200);
         mesh.nodes.forEach(
                 node -> rivals.forEach(id -> assertFalse(books(node).own().counts(id), "peer " + node.place)));
+    }
+
+    @Test
+    void aStrangerIsNotServedOnceARivalOfAnEarlierLockIsKnownThoughThatOneIsFirm() {
+        Struct first = owner.lock(null, 7, AMOUNT);
+        owner.hear(first);
+        mesh.runMinutes(150);
+        Struct next = owner.lock(mesh.id(first), 5, AMOUNT);
+        provider.hear(next);
+        mesh.runMinutes(150);
+        Dealings dealings = provider.money.dealings();
+        MoneyLock third =
+                mesh.reader.verifiedLock(owner.lock(mesh.id(next), 5, AMOUNT)).lock();
+        assertEquals(Beginning.AT_ONCE, dealings.begins(mesh.id(next)));
+        assertEquals(Beginning.SOON, dealings.wouldBegin(third));
+
+        provider.hear(owner.lock(null, 3, 1));
+
+        assertFalse(provider.money.belief().isExcluded(mesh.peer(0)));
+        assertEquals(Beginning.NEVER, dealings.begins(mesh.id(next)));
+        assertEquals(Beginning.NEVER, dealings.wouldBegin(third));
     }
 
     @Test
