@@ -73,18 +73,28 @@ final class MoneyForge {
 
     /** Lets meters sign for the next hour. */
     Struct away(int account, Value lock, long limitMicros) {
+        return away(account, lock, limitMicros, 0);
+    }
+
+    Struct away(int account, Value lock, long limitMicros, long aheadSeconds) {
+        Value ahead = new Value.Int(1_000 * aheadSeconds);
         Value limit = new Value.Int(limitMicros);
         Value until = new Value.Timestamp(harness.nowMillis() + 1_000 * HOUR);
         Value none = new Value.Int(0);
-        Value signature = sign(identity(account), "away", lock, limit, until, none, none);
-        return struct("Away", "lock limit until served ahead signature", lock, limit, until, none, none, signature);
+        Value signature = sign(identity(account), "away", lock, limit, until, none, ahead);
+        return struct("Away", "lock limit until served ahead signature", lock, limit, until, none, ahead, signature);
+    }
+
+    /** How long the provider says that its machine has run. */
+    Struct count(Value lock, long seconds) {
+        Value count = new Value.Int(1_000 * seconds);
+        return struct(
+                "MachineCount", "lock count signature", lock, count, sign(identity(PROVIDER), "count", lock, count));
     }
 
     /** A meter's total, for a machine of which the provider says that it has run for a day. */
     Struct total(int meter, Value lock, long micros) {
-        Value count = new Value.Int(24_000 * HOUR);
-        Value answered = struct(
-                "MachineCount", "lock count signature", lock, count, sign(identity(PROVIDER), "count", lock, count));
+        Value answered = count(lock, 24 * HOUR);
         Value total = new Value.Int(micros);
         Value signature = sign(identity(meter), "meter", lock, total, hash(answered));
         return struct(

@@ -15,6 +15,8 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What consumer, provider and meters (01) refuse, beside the nearest thing that they take. */
 class MoneyMeteringGuardsTest {
@@ -212,6 +214,25 @@ class MoneyMeteringGuardsTest {
         assertEquals("METERING", meter.state());
         harness.runSeconds(56);
         assertEquals(new Value.EnumMember("TIME_IS_OVER"), meter.get("reason"));
+    }
+
+    /** Anybody can name anybody as a meter. */
+    @ParameterizedTest
+    @CsvSource({"3600, 60, 60", "60, 60, 0", "60, 60, -3600", "60, 4000000000000000, 0"})
+    void neitherPartyCanMakeAMeterSignWhatConvictsIt(long aheadSeconds, long firstSeconds, long secondSeconds) {
+        provider.await("RUNNING");
+        MoneyScripts.lose(harness, "MACHINE_NONCE");
+        meter.takes(CONSUMER, away(forge.away(CONSUMER, lock(), 3 * CREDIT, aheadSeconds)));
+
+        for (long seconds : new long[] {firstSeconds, secondSeconds}) {
+            Struct count = forge.count(lock(), seconds);
+            assertTrue(meter.takes(
+                    PROVIDER, struct("MACHINE_ANSWER", "nonce answer answered", meter.get("nonce"), NONE, count)));
+            harness.runSeconds(56);
+        }
+
+        assertTrue(meter.number("total") > 0);
+        assertEquals(List.of(), harness.provider().money.belief().excluded());
     }
 
     @Test

@@ -130,7 +130,7 @@ final class Hearing {
         if (before != null && !books.isKnown(before)) {
             return await(lock, statement);
         }
-        if (!books.mayFollow(lock) || !books.isSignedBy(lock, signed.signers())) {
+        if (!books.mayFollow(lock) || !books.isSignedBy(lock, signers(signed, nowSeconds))) {
             return refuse(StatementRefusal.FALSE);
         }
         int rivals = books.followers(lock);
@@ -146,12 +146,24 @@ final class Hearing {
         return Result.NEW;
     }
 
+    /** Once their office is over, an account's second signature stands for those of the witnesses: it could sign a new lock alone. */
+    private List<PeerId> signers(SignedLock signed, long nowSeconds) {
+        Hash before = signed.lock().before();
+        if (before == null || !signed.signers().contains(signed.lock().account())) {
+            return signed.signers();
+        }
+        return books.lock(before)
+                .filter(last -> last.aloneFromSeconds() <= nowSeconds)
+                .map(MoneyLock::witnesses)
+                .orElse(signed.signers());
+    }
+
     private void enter(SignedLock signed, long nowSeconds, boolean isRival) {
         MoneyLock lock = signed.lock();
         if (waiting.remove(lock.id())) {
             held.unmark(lock.id());
         }
-        books.hearBeforeClaims(lock, signed.signers(), nowSeconds);
+        books.hearBeforeClaims(lock, signers(signed, nowSeconds), nowSeconds);
         Held added = held.add(lock, StatementReader.encode(signed.struct()), books.nowSeconds());
         old.entered(added);
         listener.heard(signed.struct(), added, added.mark, isRival);
@@ -177,7 +189,7 @@ final class Hearing {
             SignedLock signed = reader.verifiedLock(statement);
             boolean isRival = books.isFollowed(signed.lock());
             if (held.get(signed.lock().id()) == null
-                    && books.hearBeforeClaims(signed.lock(), signed.signers(), seconds)) {
+                    && books.hearBeforeClaims(signed.lock(), signers(signed, seconds), seconds)) {
                 Held added = held.add(signed.lock(), StatementReader.encode(statement), seconds);
                 old.entered(added);
                 listener.heard(statement, added, added.mark, isRival);

@@ -235,7 +235,8 @@ public final class MoneyNatives {
         boolean isAny = locks.size() + closings.size() + totals.size() == 0;
         for (ValueList list : List.of(locks, closings)) {
             for (Value statement : list.elements()) {
-                isAny |= node.hearAsked((Struct) statement) != Hearing.Result.REFUSED;
+                isAny |= node.hearAsked((Struct) statement) != Hearing.Result.REFUSED
+                        || StatementReader.isLock((Struct) statement) && isOld((Struct) statement);
             }
         }
         for (Struct total : totals.elements(Struct.class)) {
@@ -397,7 +398,8 @@ public final class MoneyNatives {
         }
         List<PeerId> signers = last.map(MoneyLock::witnesses).orElse(List.of());
         long aloneFrom = last.map(MoneyLock::aloneFromSeconds).orElse(0L);
-        List<PeerId> witnesses = node.candidates();
+        // Else witnesses who never sign would be in office for as long as the owner tries.
+        List<PeerId> witnesses = last.filter(promises::isCompletedAlone).isPresent() ? List.of() : node.candidates();
         long free = last.map(lock -> node.books().own().freeAfterMicros(lock.id()))
                 .orElseGet(() -> node.books().own().freeMicros(self));
         MoneyTerms terms = node.terms();

@@ -175,6 +175,7 @@ public final class MoneyNode {
         }
         carrying.look();
         catchingUp.tick();
+        promises.completeAlone();
         hearing.retry(nowSeconds);
         dealings.look();
         hearing.forget(nowSeconds);
@@ -303,6 +304,10 @@ public final class MoneyNode {
 
     Corrections corrections() {
         return corrections;
+    }
+
+    Promises promises() {
+        return promises;
     }
 
     Dealings dealings() {

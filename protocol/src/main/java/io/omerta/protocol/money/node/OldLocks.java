@@ -45,6 +45,11 @@ final class OldLocks {
         return books.isFollowed(lock) || nowSeconds <= lock.deadlineSeconds() + TAKEN_SECONDS && wouldHaveHeard(lock);
     }
 
+    /** Whether a lock that its owner shows now counts with all, however long news takes. */
+    static boolean mayStillCount(MoneyLock lock, long nowSeconds) {
+        return nowSeconds <= lock.deadlineSeconds() + COUNTS_SECONDS - MoneyTerms.DAY;
+    }
+
     private boolean wouldHaveHeard(MoneyLock lock) {
         return !hasGap.getAsBoolean()
                 || books.awakeSpans().stream()

@@ -17,6 +17,7 @@ import io.omerta.protocol.wire.Struct;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class Promises {
         if (entry.kind() == Kind.WITNESSED) {
             byte[] both = entry.statement().toByteArray();
             if (both.length == 2 * Hash.BYTES) {
-                put(witnessed, hash(both, 0), hash(both, Hash.BYTES));
+                remember(hash(both, 0), hash(both, Hash.BYTES));
             }
             return;
         }
@@ -134,25 +135,49 @@ final class Promises {
         return true;
     }
 
-    /**
-     * The own lock that waits for its witnesses, or null. It is given up when the next one needs none: without their signatures it
-     * is nothing, and no rival.
-     */
+    /** The own lock that waits for its witnesses, or null. */
     @Nullable
     SignedLock openLock() {
         SignedLock open = begun;
-        if (open != null && (node.books().isKnown(open.lock().id()) || isAlone(open.lock()))) {
+        if (open != null && (node.books().isKnown(open.lock().id()) || isLost(open.lock()))) {
             begun = null;
             return null;
         }
         return open;
     }
 
-    private boolean isAlone(MoneyLock open) {
-        return open.before() != null
-                && node.books()
-                        .lock(open.before())
-                        .filter(last -> last.aloneFromSeconds() <= node.nowSeconds())
+    /** Whether another has taken its place, or it is too old to reach anybody. */
+    private boolean isLost(MoneyLock open) {
+        return node.books().isFollowed(open) || !OldLocks.mayStillCount(open, node.nowSeconds());
+    }
+
+    /**
+     * Signs the open lock in place of its witnesses once their office is over. It cannot be given up: they have it, and could make it
+     * the rival of the next one.
+     */
+    void completeAlone() {
+        SignedLock open = openLock();
+        Hash before = open == null ? null : open.lock().before();
+        if (open == null || before == null) {
+            return;
+        }
+        MoneyLock last = node.books().lock(before).orElse(null);
+        if (last == null) {
+            begun = null; // others have followed it since
+        } else if (last.aloneFromSeconds() + AHEAD_SECONDS <= node.nowSeconds()) {
+            node.hearAsked(writer.signed(
+                    (Struct) open.struct().get(0),
+                    List.of(writer.witnessed(open.lock().id()))));
+        }
+    }
+
+    /** Whether a lock of this peer's own is one that its witnesses have not signed. */
+    boolean isCompletedAlone(MoneyLock own) {
+        Held on = node.held(own.id());
+        return on != null
+                && node.reader()
+                        .parse(on.statement)
+                        .filter(signed -> StatementReader.signers(signed).equals(List.of(own.account())))
                         .isPresent();
     }
 
@@ -179,7 +204,7 @@ final class Promises {
                     && node.books().isUncontested(before)
                     && lock.startSeconds() <= node.nowSeconds() + AHEAD_SECONDS
                     && node.books().freeWithMicros(lock, node.mine(lock.amountMicros())) >= 0;
-            if (!mayFollow) {
+            if (!mayFollow || !makeRoom()) {
                 return Optional.empty();
             }
             promise(before, lock.id());
@@ -190,8 +215,25 @@ final class Promises {
     }
 
     private void promise(Hash before, Hash lock) {
-        put(witnessed, before, lock);
+        remember(before, lock);
         node.write(witnessedEntry(before, lock, node.nowSeconds()));
+    }
+
+    private void remember(Hash before, Hash lock) {
+        makeRoom();
+        witnessed.put(before, lock);
+    }
+
+    /** Forgets the oldest promise that the books keep by themselves, or that nobody can ask about; false if there is no room. */
+    private boolean makeRoom() {
+        for (Iterator<Map.Entry<Hash, Hash>> all = witnessed.entrySet().iterator();
+                witnessed.size() >= PROMISES_MAX && all.hasNext(); ) {
+            Map.Entry<Hash, Hash> promise = all.next();
+            if (!node.books().isKnown(promise.getKey()) || node.books().isKnown(promise.getValue())) {
+                all.remove();
+            }
+        }
+        return witnessed.size() < PROMISES_MAX;
     }
 
     // ---- Claims

@@ -115,8 +115,8 @@ final class MoneyMesh {
         private void ask(Question question) {
             questions++;
             for (PeerId witness : question.witnesses()) {
-                Node other = nodes.get(places.get(witness));
-                if (!other.isAsleep) {
+                Node other = places.containsKey(witness) ? nodes.get(places.get(witness)) : null;
+                if (other != null && !other.isAsleep) {
                     other.money.advance(nowMillis);
                     MoneyNatives theirs = other.money.natives();
                     money.natives()

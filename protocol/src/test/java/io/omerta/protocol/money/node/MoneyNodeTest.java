@@ -11,12 +11,17 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementWriter;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +107,65 @@ class MoneyNodeTest {
         assertFalse(provider.money.belief().isExcluded(mesh.peer(0)));
         assertEquals(Beginning.NEVER, dealings.begins(mesh.id(next)));
         assertEquals(Beginning.NEVER, dealings.wouldBegin(third));
+    }
+
+    private Struct appointing(@Nullable Hash before, long amount, long aloneSeconds) {
+        long now = mesh.nowMillis / 1000;
+        List<PeerId> five = IntStream.rangeClosed(1, 5).mapToObj(mesh::peer).toList();
+        return owner.writer()
+                .lock(
+                        before,
+                        mesh.peer(7),
+                        amount,
+                        1,
+                        now,
+                        now + 3_600,
+                        five,
+                        now + aloneSeconds,
+                        List.of(),
+                        MoneyMesh.OFFER);
+    }
+
+    private void append(Node node, MoneyEntry.Kind kind, byte[] statement) {
+        node.journal.add(MoneyEntry.CODEC.encode(MoneyEntry.of(kind, mesh.nowMillis / 1000, ByteString.of(statement))));
+    }
+
+    @Test
+    void aWitnessDoesNotForgetAnOpenPromiseHoweverManyFollow() {
+        Struct first = owner.writer().signed(appointing(null, 1, 80_000), List.of());
+        owner.hear(first);
+        mesh.runMinutes(1);
+        MoneyLock promised = mesh.reader.lock(appointing(mesh.id(first), 1, 0));
+        MoneyLock other = mesh.reader.lock(appointing(mesh.id(first), 2, 0));
+        assertTrue(provider.money.promises().witness(promised).isPresent());
+
+        for (int more = 0; more < 70_000; more++) {
+            append(
+                    provider,
+                    MoneyEntry.Kind.WITNESSED,
+                    ByteBuffer.allocate(2 * Hash.BYTES).putInt(more).array());
+        }
+        provider.start();
+
+        assertTrue(provider.money.promises().witness(other).isEmpty());
+        assertTrue(provider.money.promises().witness(promised).isPresent());
+        assertTrue(provider.money.checkpoint().size() < 66_000);
+    }
+
+    /** As in the journals of programs that gave such a lock up. */
+    @Test
+    void anOwnerDoesNotCompleteALockInWhosePlaceItHasSignedAnother() {
+        Struct first = owner.writer().signed(appointing(null, 1, 600), List.of());
+        owner.hear(first);
+        Struct begun = owner.writer().signed(appointing(mesh.id(first), 1, 0), List.of());
+        append(owner, MoneyEntry.Kind.BEGUN, StatementReader.encode(begun));
+        mesh.runMinutes(15);
+        assertEquals(Hearing.Result.NEW, owner.hear(owner.lock(mesh.id(first), 5, AMOUNT)));
+
+        owner.start();
+        mesh.runMinutes(10);
+
+        mesh.nodes.forEach(node -> assertEquals(2, node.money.heldLocks()));
     }
 
     @Test
