@@ -146,9 +146,25 @@ final class Promises {
         return open;
     }
 
-    /** Whether another has taken its place, or it is too old to reach anybody. */
+    /**
+     * Whether another has taken its place, or it is too old to reach anybody. One that follows locks which are not known here stays
+     * open: this peer has signed more than it remembers.
+     */
     private boolean isLost(MoneyLock open) {
-        return node.books().isFollowed(open) || !OldLocks.mayStillCount(open, node.nowSeconds());
+        boolean isNext = open.before() == null || node.books().isKnown(open.before());
+        return node.books().isFollowed(open)
+                || isPast(open)
+                || isNext && !OldLocks.mayStillCount(open, node.nowSeconds());
+    }
+
+    /** Whether a lock of this peer's own that its books lack is older than their last: they have forgotten it. */
+    private boolean isPast(MoneyLock own) {
+        return node.books()
+                .lastLock(own.account())
+                .filter(last -> own.startSeconds() <= last.startSeconds()
+                        && !last.id().equals(own.before())
+                        && own.keptUntilSeconds() < node.nowSeconds())
+                .isPresent();
     }
 
     /**
@@ -162,9 +178,7 @@ final class Promises {
             return;
         }
         MoneyLock last = node.books().lock(before).orElse(null);
-        if (last == null) {
-            begun = null; // others have followed it since
-        } else if (last.aloneFromSeconds() + AHEAD_SECONDS <= node.nowSeconds()) {
+        if (last != null && last.aloneFromSeconds() + AHEAD_SECONDS <= node.nowSeconds()) {
             node.hearAsked(writer.signed(
                     (Struct) open.struct().get(0),
                     List.of(writer.witnessed(open.lock().id()))));
@@ -365,7 +379,7 @@ final class Promises {
         if (signed.get().signers().contains(self) && lock.before() != null) {
             promise(lock.before(), lock.id());
         }
-        if (lock.account().equals(self) && node.hearAsked(statement) != Hearing.Result.NEW) {
+        if (lock.account().equals(self) && !isPast(lock) && node.hearAsked(statement) != Hearing.Result.NEW) {
             begin(signed.get());
         }
         return lock.account().equals(self);

@@ -2,6 +2,8 @@ package io.omerta.protocol.money.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Beginning;
@@ -24,6 +26,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Statements reach everybody, each is verified once, and what is wrong changes nothing. */
 class MoneyNodeTest {
@@ -166,6 +170,35 @@ class MoneyNodeTest {
         mesh.runMinutes(10);
 
         mesh.nodes.forEach(node -> assertEquals(2, node.money.heldLocks()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anOwnerThatIsRemindedOfALockThatItHasForgottenGoesOn(int reminded) {
+        Struct[] line = new Struct[3];
+        for (int i = 0; i < line.length; i++) {
+            line[i] = owner.lock(i == 0 ? null : mesh.id(line[i - 1]), 5, AMOUNT);
+            owner.hear(line[i]);
+        }
+        mesh.runMinutes(30 * 60);
+        assertFalse(books(owner).isKnown(mesh.id(line[reminded])));
+
+        assertTrue(owner.money.promises().recallLock(line[reminded]));
+
+        assertNull(owner.money.promises().openLock());
+    }
+
+    @Test
+    void anOwnerThatIsRemindedOfMoreThanItRemembersSignsNothing() {
+        Struct first = owner.lock(null, 5, AMOUNT);
+        owner.hear(first);
+        mesh.runMinutes(1);
+        Struct third = owner.lock(mesh.id(owner.lock(mesh.id(first), 5, AMOUNT)), 5, AMOUNT);
+
+        assertTrue(owner.money.promises().recallLock(third));
+        mesh.runMinutes(30 * 60);
+
+        assertNotNull(owner.money.promises().openLock());
     }
 
     @Test
