@@ -21,6 +21,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -162,7 +163,7 @@ final class Promises {
         return node.books()
                 .lastLock(own.account())
                 .filter(last -> own.startSeconds() <= last.startSeconds()
-                        && !last.id().equals(own.before())
+                        && !Objects.equals(last.id(), own.before())
                         && own.keptUntilSeconds() < node.nowSeconds())
                 .isPresent();
     }
