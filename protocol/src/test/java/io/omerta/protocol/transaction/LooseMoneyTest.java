@@ -64,7 +64,7 @@ class LooseMoneyTest {
         return session;
     }
 
-    /** The buyer is given money, of which a rival is shown so much later; so many peers hear of the gift a quarter of an hour late. */
+    /** The buyer is given money, of which a rival is shown so much later; these peers hear of the gift some four minutes late. */
     private void giveContested(long rivalSeconds, int... late) {
         harness.runSeconds(5 * MINUTE);
         MoneyScripts.silence(harness, late);

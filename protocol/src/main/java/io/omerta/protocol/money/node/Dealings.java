@@ -211,7 +211,11 @@ final class Dealings {
     }
 
     boolean relies(Hash lock) {
-        return node.books().relies(lock, mine(lock), node.words().said(lock), name -> spareBeside(lock, name));
+        return relies(lock, mine(lock));
+    }
+
+    private boolean relies(Hash lock, Settled mine) {
+        return node.books().relies(lock, mine, node.words().said(lock), name -> spareBeside(lock, name));
     }
 
     /** Open locks for this peer that only others can make it rely on: they are contested, or the money behind them is not firm. */
@@ -259,8 +263,8 @@ final class Dealings {
     }
 
     Beginning begins(Hash lock) {
-        boolean relied = relies(lock);
         Settled mine = mine(lock);
+        boolean relied = relies(lock, mine);
         Beginning beginning = Beginning.of(lock, node.books(), mine, relied, node.belief());
         Held held = node.held(lock);
         if (beginning == Beginning.NEVER || held == null) {

@@ -11,7 +11,6 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,13 +39,13 @@ class OldLocksTest {
         mesh.runMinutes(70);
     }
 
-    private Struct old(@Nullable Hash before, long ageSeconds, long amount) {
+    private Struct old(long ageSeconds, long amount) {
         long start = mesh.nowMillis / 1000 - ageSeconds;
         return owner.writer()
                 .signed(
                         owner.writer()
                                 .lock(
-                                        before,
+                                        null,
                                         mesh.peer(1),
                                         amount,
                                         1,
@@ -78,7 +77,7 @@ class OldLocksTest {
     @ParameterizedTest
     @ValueSource(longs = {KEPT, KEPT + HOUR, TAKEN, 10 * TAKEN})
     void noLockIsFirmThatFollowsAnOldOneThatOnlyItsProviderWasShown(long ageSeconds) {
-        Struct old = old(null, ageSeconds, 0);
+        Struct old = old(ageSeconds, 0);
         showInALine(List.of(provider), old);
         mesh.runMinutes(5);
         Struct lock = owner.lock(mesh.id(old), 5, AMOUNT);
@@ -93,7 +92,7 @@ class OldLocksTest {
     void oldRivalsMayBeShownToAllButTheProvider(long ageSeconds, int rivals) {
         Struct[] old = new Struct[rivals];
         for (int i = 0; i < rivals; i++) {
-            old[i] = old(null, ageSeconds, i);
+            old[i] = old(ageSeconds, i);
         }
         provider.isAsleep = true;
         showInALine(others, old);
@@ -110,7 +109,7 @@ class OldLocksTest {
     void aLockThatNobodyHasHeardInTimeDoesNotEndItsAccount() {
         Node sleeper = mesh.nodes.get(8);
         sleeper.isAsleep = true;
-        Struct old = old(null, 2 * KEPT, 1);
+        Struct old = old(2 * KEPT, 1);
         showInALine(List.of(provider), old);
         Struct lock = owner.lock(mesh.id(old), 5, AMOUNT);
         provider.hear(lock);
@@ -124,7 +123,7 @@ class OldLocksTest {
     /** Else its owner could go on from it with all but the provider, and they would forget it in time. */
     @Test
     void aLockThatTheProviderHasJustMissedCountsWithNobodyAlsoAfterARestart() {
-        Struct old = old(null, TAKEN, 0);
+        Struct old = old(TAKEN, 0);
         provider.isAsleep = true;
         showInALine(others, old);
         mesh.runMinutes(2);
@@ -143,7 +142,7 @@ class OldLocksTest {
 
     @Test
     void locksSoOldThatTheyNeedNoStampFillNobodysBooks() {
-        showInALine(List.of(provider), old(null, 10 * TAKEN, 0));
+        showInALine(List.of(provider), old(10 * TAKEN, 0));
         assertEquals(0, provider.money.heldLocks());
     }
 
