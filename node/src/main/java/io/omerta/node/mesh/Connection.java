@@ -37,8 +37,8 @@ final class Connection {
 
     private final MeshContext context;
     private final MessageHandler handler;
-    private final Outbox outbox;
-    private final Inbox inbox = new Inbox(MessageKind.ENCODED_BYTES_MAX);
+    final Outbox outbox;
+    final Inbox inbox = new Inbox(MessageKind.ENCODED_BYTES_MAX);
     private final Reachability reachability;
     private final Attempts attempts;
     private final SessionPair sessions;
@@ -347,5 +347,11 @@ final class Connection {
         }
         attempts.end();
         sessions.release();
+    }
+
+    /** Ends the connection to make room for another. */
+    void giveWay() {
+        close(true);
+        leave();
     }
 }

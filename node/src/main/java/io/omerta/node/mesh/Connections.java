@@ -3,7 +3,6 @@ package io.omerta.node.mesh;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The peers that are connected or looked for, of which there is a bounded number. */
 final class Connections {
+    private static final long INCOMING_BYTES_MAX = 48 << 20;
+    private static final long OUTGOING_BYTES_MAX = 80 << 20;
+
+    private final Backlog incoming = new Backlog(INCOMING_BYTES_MAX);
+    private final Backlog outgoing = new Backlog(OUTGOING_BYTES_MAX);
     private final MeshContext context;
     private final Agenda agenda;
     private final Function<PeerId, Connection> begin;
@@ -73,28 +77,35 @@ final class Connections {
         byPath.put(after, connection);
     }
 
-    /** The connection to a peer, a new one if there is none, or null if there is no room. */
-    private @Nullable Connection getOrBegin(PeerId peer) {
+    /**
+     * The connection to a peer, a new one if there is none, or null if there is no room.
+     *
+     * @param from where the peer is, or null if this node looks for it
+     */
+    private @Nullable Connection getOrBegin(PeerId peer, @Nullable InetSocketAddress from) {
         Connection known = byPeer.get(peer);
         if (known != null) {
             return known;
         }
         if (byPeer.size() >= context.settings.connectionsMax()) {
-            Connection silent = byPeer.values().stream()
-                    .filter(connection -> !connection.isUp())
-                    .min(Comparator.comparingLong(Connection::receivedAt))
-                    .orElse(null);
-            if (silent == null) {
+            Connection other = Crowding.givingWay(byPeer.values(), from);
+            if (other == null) {
                 return null;
             }
-            firstMessage = Math.max(firstMessage, silent.nextMessage());
-            silent.close(false);
-            byPeer.remove(silent.peer);
-            byPath.values().remove(silent);
+            forget(other);
         }
         Connection connection = begin.apply(peer);
         byPeer.put(peer, connection);
         return connection;
+    }
+
+    private void forget(Connection connection) {
+        firstMessage = Math.max(firstMessage, connection.nextMessage());
+        connection.giveWay();
+        incoming.forget(connection.inbox);
+        outgoing.forget(connection.outbox);
+        byPeer.remove(connection.peer);
+        byPath.values().remove(connection);
     }
 
     /** The connection to a peer, a new one if it is known where the peer may be, or null. */
@@ -105,7 +116,7 @@ final class Connections {
         if (known != null || announced == null) {
             return known;
         }
-        Connection connection = getOrBegin(peer);
+        Connection connection = getOrBegin(peer, null);
         if (connection != null) {
             connection.announced(announced);
             wake(connection);
@@ -115,7 +126,7 @@ final class Connections {
 
     /** Gives a session that its peer has proved to hold to the connection with that peer. */
     void adopt(Session session, InetSocketAddress from) {
-        Connection connection = getOrBegin(session.peer);
+        Connection connection = getOrBegin(session.peer, from);
         if (connection == null) {
             context.release(session.localIndex);
             context.drop(Drop.NO_ROOM);
@@ -125,8 +136,12 @@ final class Connections {
         wake(connection);
     }
 
-    /** Lets the mesh wake when a connection has something to do. */
+    /** Something was done to a connection: keeps its messages within bounds, and lets the mesh wake when it has to. */
     void wake(Connection connection) {
+        int emptied = incoming.look(connection.inbox, agenda.now()) + outgoing.look(connection.outbox, agenda.now());
+        for (int i = 0; i < emptied; i++) {
+            context.drop(Drop.NO_ROOM);
+        }
         agenda.wakeBy(connection.wakeAt(agenda.now()));
     }
 

@@ -18,6 +18,6 @@ public enum Drop {
     REPLAYED,
     /** It was not sealed with the session's key. */
     FORGED,
-    /** There is no room for one more peer. */
+    /** There is no room for one more peer, or for the unfinished messages of one. */
     NO_ROOM
 }

@@ -42,7 +42,10 @@ final class Neighbourhood {
         this.context = context;
         this.find = find;
         this.connections = connections;
-        this.book = new PeerBook(context);
+        this.book = new PeerBook(context, peer -> {
+            Connection connection = connections.get(peer);
+            return connection != null && connection.path() != null;
+        });
         this.addresses = new OwnAddresses(context.settings.advertised());
     }
 

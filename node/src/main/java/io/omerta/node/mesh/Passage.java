@@ -145,7 +145,7 @@ final class Passage {
                 }
             }
             default -> {
-                if (!offering && theirs != null && control.number() == attempt) {
+                if (!offering && theirs != null && control.number() == attempt && probeAt == Long.MAX_VALUE) {
                     begin(now);
                 }
             }

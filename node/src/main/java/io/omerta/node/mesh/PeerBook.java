@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The latest announcement of each peer, of a bounded number of peers; those that were renewed longest ago give way. */
@@ -22,10 +23,13 @@ final class PeerBook {
     private static final int PEERS_MAX = 4096;
 
     private final MeshContext context;
+    private final Predicate<PeerId> isMet;
     private final Map<PeerId, Announcement> announcements = new LinkedHashMap<>();
 
-    PeerBook(MeshContext context) {
+    /** @param isMet whether this node has spoken with a peer: no flood of free names displaces that one's */
+    PeerBook(MeshContext context, Predicate<PeerId> isMet) {
         this.context = context;
+        this.isMet = isMet;
     }
 
     @Nullable
@@ -48,7 +52,10 @@ final class PeerBook {
         announcements.remove(peer);
         announcements.put(peer, announcement);
         if (announcements.size() > PEERS_MAX) {
-            announcements.remove(announcements.keySet().iterator().next());
+            announcements.remove(announcements.keySet().stream()
+                    .filter(isMet.negate())
+                    .findFirst()
+                    .orElse(peer));
         }
         return true;
     }

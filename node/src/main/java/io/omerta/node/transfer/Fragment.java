@@ -53,4 +53,11 @@ record Fragment(long message, int messageBytes, int index, int stampMicros, Byte
         from.position(from.position() + length);
         return new Fragment(message, messageBytes, index, stampMicros, content);
     }
+
+    /** The piece in an array of its own. */
+    byte[] copy() {
+        byte[] piece = new byte[content.remaining()];
+        content.get(content.position(), piece);
+        return piece;
+    }
 }

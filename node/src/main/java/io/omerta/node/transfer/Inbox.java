@@ -14,44 +14,19 @@ import org.jspecify.annotations.Nullable;
  * The receiving side of one peer: puts messages together, gives each out once, and acknowledges what came. Holds no more than
  * was really sent, and at most {@link #BYTES_MAX}. Not for use by several threads.
  */
-public final class Inbox {
+public final class Inbox implements Box {
     /** How long an acknowledgement may wait for company. */
     static final long DELAY_NANOS = 5_000_000;
 
     /** How many messages can be told from repetitions; a sender does not begin one that is so far after an unfinished one. */
     static final int MESSAGES_KNOWN = 4096;
 
-    /** Bytes of unfinished messages. */
+    /** Memory for unfinished messages. */
     static final int BYTES_MAX = 4 << 20;
 
     private static final int PIECES_PER_RECEIPT = 8;
     private static final int REPORTED_MAX = 64;
     private static final long ABANDONED_NANOS = 60_000_000_000L;
-
-    private static final class Partial {
-        final byte[][] pieces;
-        final int bytes;
-        int missing;
-        int below;
-        int held;
-        long touched;
-
-        Partial(int bytes) {
-            this.bytes = bytes;
-            this.pieces = new byte[Fragment.count(bytes)][];
-            this.missing = pieces.length;
-        }
-
-        byte[] whole() {
-            byte[] message = new byte[bytes];
-            int at = 0;
-            for (byte[] piece : pieces) {
-                System.arraycopy(piece, 0, message, at, piece.length);
-                at += piece.length;
-            }
-            return message;
-        }
-    }
 
     private final int messageBytesMax;
     private final SequenceWindow finished = new SequenceWindow(MESSAGES_KNOWN);
@@ -88,14 +63,14 @@ public final class Inbox {
             if (partial != null && partial.bytes != fragment.messageBytes()) {
                 return false;
             }
-            if (heldBytes + fragment.content().remaining() > BYTES_MAX) {
+            if (Fragment.count(fragment.messageBytes()) == 1) {
+                finished.add(fragment.message());
+                message = fragment.copy();
+            } else if (heldBytes > BYTES_MAX - 2 * Fragment.BYTES) {
                 return true;
+            } else {
+                message = add(fragment, partial == null ? begin(fragment, now) : partial, now);
             }
-            if (partial == null) {
-                partial = new Partial(fragment.messageBytes());
-                partials.put(fragment.message(), partial);
-            }
-            message = add(fragment, partial, now);
         }
         note(fragment, now);
         if (message != null) {
@@ -104,24 +79,20 @@ public final class Inbox {
         return true;
     }
 
+    private Partial begin(Fragment fragment, long now) {
+        Partial partial = new Partial(fragment.messageBytes(), now);
+        partials.put(fragment.message(), partial);
+        heldBytes += partial.heldBytes();
+        return partial;
+    }
+
     private byte @Nullable [] add(Fragment fragment, Partial partial, long now) {
-        partial.touched = now;
-        if (partial.pieces[fragment.index()] == null) {
-            byte[] piece = new byte[fragment.content().remaining()];
-            fragment.content().get(piece);
-            partial.pieces[fragment.index()] = piece;
-            partial.missing--;
-            partial.held += piece.length;
-            heldBytes += piece.length;
-            while (partial.below < partial.pieces.length && partial.pieces[partial.below] != null) {
-                partial.below++;
-            }
-        }
-        if (partial.missing > 0) {
+        heldBytes += partial.add(fragment, now);
+        if (!partial.isWhole()) {
             return null;
         }
         partials.remove(fragment.message());
-        heldBytes -= partial.held;
+        heldBytes -= partial.heldBytes();
         finished.add(fragment.message());
         return partial.whole();
     }
@@ -177,19 +148,15 @@ public final class Inbox {
         if (partial == null) {
             return finished.covers(message) ? new Receipt(message, Receipt.WHOLE, new BitSet()) : null;
         }
-        BitSet others = new BitSet();
-        for (int i = partial.below; i < partial.pieces.length; i++) {
-            others.set(i - partial.below, partial.pieces[i] != null);
-        }
-        return new Receipt(message, partial.below, others);
+        return partial.receipt(message);
     }
 
     /** Drops messages whose sender has given up. */
     public void forgetAbandoned(long now) {
         for (Iterator<Partial> i = partials.values().iterator(); i.hasNext(); ) {
             Partial partial = i.next();
-            if (now - partial.touched > ABANDONED_NANOS) {
-                heldBytes -= partial.held;
+            if (now - partial.touchedAt() > ABANDONED_NANOS) {
+                heldBytes -= partial.heldBytes();
                 i.remove();
             }
         }
@@ -198,15 +165,25 @@ public final class Inbox {
     /** Forgets everything: the peer has begun anew, and counts from 0 again. */
     public void clear() {
         finished.clear();
-        partials.clear();
+        giveUp();
         fresh.clear();
         reported.clear();
-        heldBytes = 0;
         unreportedPieces = 0;
     }
 
-    /** Bytes of unfinished messages. */
+    @Override
     public int heldBytes() {
         return heldBytes;
+    }
+
+    @Override
+    public long waitedNanos(long now) {
+        return partials.isEmpty() ? 0 : now - partials.values().iterator().next().begunAt;
+    }
+
+    @Override
+    public void giveUp() {
+        partials.clear();
+        heldBytes = 0;
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The sending side of one peer: a bounded queue of messages, of which several are under way at once, so that a long one does
  * not hold up the short ones behind it. Not for use by several threads.
  */
-public final class Outbox {
+public final class Outbox implements Box {
     /** How much may wait for one peer. */
     static final int BYTES_MAX = 8 << 20;
 
@@ -25,6 +25,10 @@ public final class Outbox {
     static final long LIFETIME_NANOS = 60_000_000_000L;
 
     private static final int UNDER_WAY_BYTES_MAX = 2 << 20;
+
+    /** What Java spends on a message beside its content. */
+    private static final int OVERHEAD_BYTES = 256;
+
     private static final int PIECES_REPEATED = 2;
 
     /** Longer waits would make a peer that was overloaded for a moment seem gone. */
@@ -380,5 +384,23 @@ public final class Outbox {
         lost.clear();
         timeouts = 0;
         pace.collapse();
+    }
+
+    @Override
+    public int heldBytes() {
+        return queuedBytes + OVERHEAD_BYTES * (waiting.size() + underWay.size());
+    }
+
+    @Override
+    public long waitedNanos(long now) {
+        Message oldest = underWay.isEmpty() ? waiting.peekFirst() : first();
+        return oldest == null ? 0 : now - (oldest.expiry - LIFETIME_NANOS);
+    }
+
+    @Override
+    public void giveUp() {
+        expire(Long.MAX_VALUE);
+        sent.clear();
+        lost.clear();
     }
 }

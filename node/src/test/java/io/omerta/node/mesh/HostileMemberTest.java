@@ -3,6 +3,7 @@ package io.omerta.node.mesh;
 import static io.omerta.node.mesh.SimulatedNetwork.MILLI;
 import static io.omerta.node.mesh.SimulatedNetwork.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.mesh.SimulatedNetwork.Captured;
@@ -112,5 +113,25 @@ class HostileMemberTest {
             message[random.nextInt(message.length)] = (byte) random.nextInt();
         }
         return random.nextInt(4) == 0 ? Arrays.copyOf(message, random.nextInt(message.length)) : message;
+    }
+
+    @Test
+    void theNamesOfOneNetworkGiveWayToANewcomerFromAnother() {
+        SimulatedNode small = SimulatedNode.at(
+                network, null, "198.51.100.1", 3, new MeshSettings(List.of(), 64, 6, 1024, 60, 30, 1452));
+        for (int i = 10; i < 20; i++) {
+            SimulatedNode.at(network, null, "203.0.113." + i, i, MeshSettings.DEFAULT)
+                    .knows(small);
+        }
+        network.runFor(10 * SECOND);
+        assertEquals(6, small.core.peers().size());
+
+        honest.knows(small);
+
+        network.runUntil(() -> small.reaches(honest), 5 * SECOND);
+        network.runFor(200 * SECOND);
+        assertFalse(small.left.contains(honest.id()));
+        assertEquals(6, small.core.peers().size());
+        assertEquals(small.joined.size() - 6, small.left.size(), "who had to go is told to have left");
     }
 }
