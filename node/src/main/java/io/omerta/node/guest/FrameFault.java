@@ -14,7 +14,7 @@ public enum FrameFault {
     RECEIVER,
     /** A part of a packet: no packet need be longer than a frame. */
     FRAGMENT,
-    /** More connections than a machine may have. */
+    /** More connections than a machine may have, or more frames while it reads none. */
     TOO_MANY,
     /** A part of a connection that does not exist. */
     NO_CONNECTION;

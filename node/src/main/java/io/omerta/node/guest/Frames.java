@@ -34,6 +34,11 @@ public final class Frames {
         return buffer.position() < FULL_BYTES;
     }
 
+    /** Whether the machine has left so much that it is not even answered any more. */
+    boolean isOverfull() {
+        return buffer.position() >= 2 * FULL_BYTES;
+    }
+
     /** Takes what was written; it is not changed afterwards. */
     public ByteBuffer take() {
         ByteBuffer taken = buffer.flip();

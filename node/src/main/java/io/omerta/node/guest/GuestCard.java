@@ -68,6 +68,10 @@ public final class GuestCard {
             drop(FrameFault.LENGTH);
             return;
         }
+        if (frames.isOverfull()) {
+            drop(FrameFault.TOO_MANY);
+            return;
+        }
         int type = Short.toUnsignedInt(frame.getShort(frame.position() + 12));
         ByteBuffer content = frame.duplicate().position(frame.position() + Frames.ETHERNET_BYTES);
         if (type == Frames.ARP) {
@@ -249,7 +253,7 @@ public final class GuestCard {
 
     /** The consumer wants to reach a port of the machine. */
     public void call(Stream stream, long now) {
-        if (connections.size() >= CONNECTIONS_MAX) {
+        if (connections.size() >= CONNECTIONS_MAX || frames.isOverfull()) {
             stream.reset(Reason.TOO_MANY);
             return;
         }

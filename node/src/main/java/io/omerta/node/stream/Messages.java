@@ -49,7 +49,7 @@ final class Messages {
             case OPEN -> rest == 6;
             case CALL -> rest == 2 || rest == 6;
             case OPENED, HEARD -> rest == 0;
-            case DATA -> rest > Long.BYTES;
+            case DATA -> rest > Long.BYTES && rest <= Long.BYTES + Stream.CHUNK_BYTES_MAX;
             case CREDIT -> rest == 2 * Long.BYTES;
             case END -> rest == Long.BYTES;
             case RESET -> rest == 1;

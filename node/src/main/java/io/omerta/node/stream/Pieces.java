@@ -7,6 +7,9 @@ import java.util.Iterator;
 
 /** Bytes in order, kept in the arrays that they came in. Small ones are gathered, so that many cost no more than few. */
 final class Pieces {
+    /** What Java spends on an array and on its place in a collection. */
+    static final int OVERHEAD_BYTES = 80;
+
     private static final int SMALL_BYTES = 4 << 10;
     private static final int GATHERED_BYTES = 16 << 10;
 
@@ -26,9 +29,20 @@ final class Pieces {
 
     private final Deque<Piece> pieces = new ArrayDeque<>();
     private int bytes;
+    private long heldBytes;
 
     int bytes() {
         return bytes;
+    }
+
+    /** The memory that they take: an array stays as long as a byte of it does. */
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    private void keep(Piece piece) {
+        pieces.addLast(piece);
+        heldBytes += piece.array.length + OVERHEAD_BYTES;
     }
 
     /** @param array not changed afterwards */
@@ -36,14 +50,14 @@ final class Pieces {
         int length = to - from;
         bytes += length;
         if (length >= SMALL_BYTES) {
-            pieces.addLast(new Piece(array, from, to, false));
+            keep(new Piece(array, from, to, false));
             return;
         }
         Piece last = pieces.peekLast();
         if (last == null || !last.own || last.array.length - last.to < length) {
             // The first small piece after silence gets no more than it needs.
             last = new Piece(new byte[pieces.isEmpty() ? length : GATHERED_BYTES], 0, 0, true);
-            pieces.addLast(last);
+            keep(last);
         }
         System.arraycopy(array, from, last.array, last.to, length);
         last.to += length;
@@ -75,7 +89,7 @@ final class Pieces {
             first.from += now;
             left -= now;
             if (first.from == first.to) {
-                pieces.removeFirst();
+                heldBytes -= pieces.removeFirst().array.length + OVERHEAD_BYTES;
             }
         }
         bytes -= length;

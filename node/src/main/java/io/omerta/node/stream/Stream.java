@@ -20,6 +20,9 @@ public final class Stream {
     /** Longest content of one message. */
     static final int CHUNK_BYTES_MAX = 64 << 10;
 
+    /** What a side offers at most, and what it keeps at most for the other side, whatever that offers. */
+    static final int WINDOW_MAX = 1 << 20;
+
     private static final int EARLY_MAX = 4_096;
     private static final long REPEAT_NANOS = 10_000_000_000L;
     private static final int BACKOFF_MAX = 3;
@@ -58,6 +61,7 @@ public final class Stream {
 
     private final Pieces ready = new Pieces();
     private final NavigableMap<Long, byte[]> early = new TreeMap<>();
+    private long earlyBytes;
     private long arrived;
     private long consumed;
     private long otherEnd = -1;
@@ -112,6 +116,10 @@ public final class Stream {
 
     /** Gives the stream up; what is under way is lost. */
     public void reset(Reason reason) {
+        if (ready.bytes() > 0) {
+            ready.drop(ready.bytes());
+            otherEnd = -1; // or what is cut off would seem whole
+        }
         if (phase != Phase.RESETTING && phase != Phase.OVER) {
             letGo();
             phase = Phase.RESETTING;
@@ -223,10 +231,13 @@ public final class Stream {
             add(offset, message);
             for (var next = early.firstEntry(); next != null && next.getKey() <= arrived; next = early.firstEntry()) {
                 early.remove(next.getKey());
+                earlyBytes -= next.getValue().length + Pieces.OVERHEAD_BYTES;
                 add(next.getKey(), next.getValue());
             }
-        } else if (early.size() < EARLY_MAX) {
-            early.putIfAbsent(offset, message);
+        } else if (early.size() < EARLY_MAX
+                && earlyBytes < 2 * WINDOW_MAX
+                && early.putIfAbsent(offset, message) == null) {
+            earlyBytes += message.length + Pieces.OVERHEAD_BYTES;
         }
         tunnel.owes(this);
         return true;
@@ -259,10 +270,11 @@ public final class Stream {
      * @param has one more than there is if it has the end, too
      * @return whether this side may write more than before, or is rid of something
      */
-    boolean takeCredit(long has, long takes, Flight flight, long now) {
-        if (has > written + 1 || (has > written && !endSent)) {
+    boolean takeCredit(long has, long offered, Flight flight, long now) {
+        if (has > written - unsent.bytes() + (endSent ? 1 : 0)) {
             return false;
         }
+        long takes = Math.min(offered, has + WINDOW_MAX);
         boolean news = takes > allowed || has > received;
         if (takes > allowed) {
             allowed = takes;
@@ -360,6 +372,14 @@ public final class Stream {
         return hasWholeContent() && ended && unsent.bytes() == 0;
     }
 
+    /** The memory that its content takes. */
+    long heldBytes() {
+        long sent = underWay.isEmpty()
+                ? 0
+                : written - unsent.bytes() - underWay.getFirst().offset();
+        return ready.heldBytes() + earlyBytes + unsent.heldBytes() + sent;
+    }
+
     private void finishIfDone() {
         if (phase == Phase.OPEN && endReceived && toldEnd && consumed == otherEnd) {
             tunnel.finish(this);
@@ -372,6 +392,7 @@ public final class Stream {
         underWay.clear();
         unsent.drop(unsent.bytes());
         early.clear();
+        earlyBytes = 0;
         repeatAt = Long.MAX_VALUE;
     }
 }

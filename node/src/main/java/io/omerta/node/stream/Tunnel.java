@@ -2,6 +2,8 @@ package io.omerta.node.stream;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -48,11 +50,13 @@ public final class Tunnel {
     public static final int STREAMS_MAX = 1_024;
 
     private static final int WINDOWS_BYTES = 16 << 20;
-    private static final int WINDOW_MAX = 1 << 20;
     private static final int FINISHED_MAX = 4_096;
     private static final int RESETS_REPEATED = 8;
     private static final long SOON_NANOS = 2_000_000_000L;
     private static final int DATAGRAMS_UNHEARD_MAX = 256;
+
+    /** A datagram counts once more for each so many bytes. */
+    private static final int DATAGRAM_BYTES = 4 << 10;
 
     private final long session;
     private final boolean provider;
@@ -63,6 +67,11 @@ public final class Tunnel {
     private final Set<Integer> finished = new LinkedHashSet<>();
     private final Set<Stream> wanting = new LinkedHashSet<>();
     private final Set<Stream> owing = new LinkedHashSet<>();
+
+    /** Over for both sides, but its owner has not read all of it. */
+    private final Set<Stream> unread = new LinkedHashSet<>();
+
+    private boolean isShort;
     private int next;
     private int otherLife;
     private long now;
@@ -231,6 +240,8 @@ public final class Tunnel {
         finish(stream);
         if (!told && !complete) {
             owner.reset(stream, reason);
+        } else if (stream.readable() > 0) {
+            unread.add(stream);
         }
     }
 
@@ -242,7 +253,8 @@ public final class Tunnel {
         }
         if (datagramsSent - datagramsHeard < DATAGRAMS_UNHEARD_MAX) {
             datagramAt = now;
-            carry(begin(Messages.DATAGRAM, ++datagramsSent, 8 + content.remaining())
+            datagramsSent += weight(content);
+            carry(begin(Messages.DATAGRAM, datagramsSent, 8 + content.remaining())
                     .putShort((short) machinePort)
                     .putShort((short) port)
                     .putInt(address)
@@ -251,14 +263,20 @@ public final class Tunnel {
         }
     }
 
+    private static int weight(ByteBuffer content) {
+        return 1 + content.remaining() / DATAGRAM_BYTES;
+    }
+
     private void datagram(int number, ByteBuffer rest) {
-        if (++datagramsUntold >= DATAGRAMS_UNHEARD_MAX / 4) {
+        int machinePort = Short.toUnsignedInt(rest.getShort());
+        int port = Short.toUnsignedInt(rest.getShort());
+        int address = rest.getInt();
+        datagramsUntold += weight(rest);
+        if (datagramsUntold >= DATAGRAMS_UNHEARD_MAX / 4) {
             datagramsUntold = 0;
             send(Messages.HEARD, number);
         }
-        int machinePort = Short.toUnsignedInt(rest.getShort());
-        int port = Short.toUnsignedInt(rest.getShort());
-        owner.datagram(machinePort, rest.getInt(), port, rest);
+        owner.datagram(machinePort, address, port, rest);
     }
 
     /** Asks the provider to let the machine sign. */
@@ -335,7 +353,36 @@ public final class Tunnel {
     }
 
     private int window() {
-        return Math.max(Stream.FIRST_WINDOW, Math.min(WINDOW_MAX, WINDOWS_BYTES / Math.max(1, streams.size())));
+        int part = isShort ? 0 : WINDOWS_BYTES / Math.max(1, streams.size());
+        return Math.max(Stream.FIRST_WINDOW, Math.min(Stream.WINDOW_MAX, part));
+    }
+
+    /** Says whether memory is short: the other side is then offered the smallest windows. */
+    public void setShort(boolean isMemoryShort) {
+        isShort = isMemoryShort;
+    }
+
+    /** The memory that the content of its streams takes. */
+    public long heldBytes() {
+        unread.removeIf(stream -> stream.readable() == 0);
+        long bytes = 0;
+        for (Stream stream : streams.values()) {
+            bytes += stream.heldBytes();
+        }
+        for (Stream stream : unread) {
+            bytes += stream.heldBytes();
+        }
+        return bytes;
+    }
+
+    /** Resets the stream that holds most, and tells the owner as of one that the other side has reset. */
+    public void shed(long time) {
+        now = time;
+        List<Stream> all = new ArrayList<>(streams.values());
+        all.addAll(unread);
+        Stream largest = Collections.max(all, Comparator.comparingLong(Stream::heldBytes));
+        largest.reset(Reason.TOO_MANY);
+        owner.reset(largest, Reason.TOO_MANY);
     }
 
     /** When {@link #tick} has something to do. */

@@ -78,7 +78,13 @@ public final class Tunnels implements AutoCloseable {
     }
 
     /** Messages that may wait for the thread: more than all windows of several peers. */
-    private static final long WAITING_BYTES_MAX = 64 << 20;
+    private static final long WAITING_BYTES_MAX = 32 << 20;
+
+    /** What Java spends on one of them beside its content. */
+    private static final int WAITING_OVERHEAD_BYTES = 128;
+
+    /** For the streams of all machines: what runs in one of them chooses how many it has, and reads them or not. */
+    static final long HELD_BYTES_MAX = 96 << 20;
 
     private static final long SLEEP_NANOS_MIN = 1_000_000;
 
@@ -138,13 +144,14 @@ public final class Tunnels implements AutoCloseable {
     /** Takes a message of a peer; from any thread. */
     public void received(PeerId from, byte[] message) {
         Long key = Tunnel.sessionOf(message);
-        if (key == null || waitingBytes.addAndGet(message.length) > WAITING_BYTES_MAX) {
+        int bytes = message.length + WAITING_OVERHEAD_BYTES;
+        if (key == null || waitingBytes.addAndGet(bytes) > WAITING_BYTES_MAX) {
             traffic.drop(key == null ? "message_broken" : "message_too_many");
-            waitingBytes.addAndGet(key == null ? 0 : -message.length);
+            waitingBytes.addAndGet(key == null ? 0 : -bytes);
             return;
         }
         run(() -> {
-            waitingBytes.addAndGet(-message.length);
+            waitingBytes.addAndGet(-bytes);
             Line line = lines.get(key);
             if (line != null && line.peer.equals(from)) {
                 traffic.receivedBytes.add(message.length);
@@ -177,6 +184,7 @@ public final class Tunnels implements AutoCloseable {
         settling = false;
         long now = System.nanoTime();
         long next = Long.MAX_VALUE;
+        keepWithinMemory(now);
         for (Line line : new ArrayList<>(lines.values())) {
             line.worker.settle(now);
             if (line.tunnel.wakeAt() <= now) {
@@ -195,6 +203,29 @@ public final class Tunnels implements AutoCloseable {
             if (next != Long.MAX_VALUE) {
                 alarm = loop.schedule(this::wake, Math.max(SLEEP_NANOS_MIN, next - now), TimeUnit.NANOSECONDS);
             }
+        }
+    }
+
+    /** From half of the bound on windows shrink; beyond it the machine that holds most loses a connection. */
+    private void keepWithinMemory(long now) {
+        while (true) {
+            long all = 0;
+            long most = 0;
+            Line largest = null;
+            for (Line line : lines.values()) {
+                long held = line.tunnel.heldBytes();
+                all += held;
+                largest = held > most ? line : largest;
+                most = Math.max(most, held);
+            }
+            for (Line line : lines.values()) {
+                line.tunnel.setShort(all > HELD_BYTES_MAX / 2);
+            }
+            if (largest == null || all <= HELD_BYTES_MAX) {
+                return;
+            }
+            largest.tunnel.shed(now);
+            traffic.drop("stream_no_memory");
         }
     }
 

@@ -248,4 +248,25 @@ class GuestCardTest {
         run(10_000, () -> serve(stream, new byte[0], new int[1], taken));
         assertArrayEquals(content, taken.array());
     }
+
+    @Test
+    void aMachineThatOnlyWritesIsNotAnsweredWithoutEnd() {
+        for (int i = 0; i < 500; i++) {
+            guest.packet(
+                    1,
+                    Addresses.MACHINE,
+                    Addresses.ROUTER,
+                    ByteBuffer.allocate(60_000).put(0, (byte) 8));
+            card.receive(wire.remove(), link.now());
+        }
+        for (int i = 0; i < 50; i++) {
+            for (int calls = 0; calls < 1_000; calls++) {
+                link.consumer().open(new Target(0, 22), link.now()).reset(Reason.ABORTED);
+            }
+            link.run(50, () -> {});
+        }
+
+        int waiting = frames.take().remaining();
+        assertTrue(waiting > 1 << 20 && waiting < 3 << 20, waiting + " bytes");
+    }
 }
