@@ -90,7 +90,8 @@ final class Datagrams {
         }
         association.usedAt = now;
         InetSocketAddress to = new InetSocketAddress(Addressing.address(address), port);
-        if (association.partners.size() < PARTNERS_MAX || association.partners.contains(to)) {
+        boolean hasRoom = association.partners.size() < PARTNERS_MAX || association.partners.contains(to);
+        if (hasRoom && (association.channel.isWritable() || !association.channel.isActive())) {
             association.partners.add(to);
             ChannelFuture unused =
                     association.channel.writeAndFlush(new DatagramPacket(Unpooled.copiedBuffer(content), to));

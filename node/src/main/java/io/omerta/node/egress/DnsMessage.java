@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,9 @@ record DnsMessage(int id, String name, int type, ByteBuffer section) {
     private static final int ANSWERS_MAX = 16;
     private static final int TTL_SECONDS = 60;
 
+    /** With a dot or a zero in a label, a name that is allowed could be looked up as another one. */
+    private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9_-]+");
+
     /** Who can guess the number of a question can answer it. */
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -52,7 +56,11 @@ record DnsMessage(int id, String name, int type, ByteBuffer section) {
                 }
                 byte[] label = new byte[length];
                 rest.get(label);
-                name.append(name.isEmpty() ? "" : ".").append(new String(label, StandardCharsets.US_ASCII));
+                String text = new String(label, StandardCharsets.US_ASCII);
+                if (!LABEL.matcher(text).matches()) {
+                    return null;
+                }
+                name.append(name.isEmpty() ? "" : ".").append(text);
             }
             int type = rest.getShort();
             if (rest.getShort() != INTERNET) {

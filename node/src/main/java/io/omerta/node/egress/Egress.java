@@ -1,6 +1,7 @@
 package io.omerta.node.egress;
 
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
@@ -12,6 +13,7 @@ import io.omerta.node.guest.Addresses;
 import io.omerta.node.stream.Reason;
 import io.omerta.node.stream.Stream;
 import io.omerta.node.stream.Target;
+import io.omerta.node.stream.Tunnel;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -46,6 +48,10 @@ public final class Egress implements Tunnels.Worker {
 
     private static final int CONNECT_MILLIS = 30_000;
     private static final int NAMES_PORT = 53;
+
+    /** A socket outlasts its stream until it has written the rest. */
+    private static final int SOCKETS_MAX = Tunnel.STREAMS_MAX + 128;
+
     private static final int REFUSALS_MAX = 64;
 
     /** An answer may take longer than the next question. */
@@ -64,6 +70,7 @@ public final class Egress implements Tunnels.Worker {
     private final Tunnels.Line line;
     private final Datagrams datagrams;
     private final Map<Stream, Pump> pumps = new HashMap<>();
+    private final Map<Stream, Channel> connecting = new HashMap<>();
     private final Map<Stream, Calling> calling = new HashMap<>();
     private final Map<String, Long> refusals = new LinkedHashMap<>();
     private final Deque<byte[]> asked = new ArrayDeque<>();
@@ -163,25 +170,33 @@ public final class Egress implements Tunnels.Worker {
             stream.reset(Reason.FORBIDDEN);
             return;
         }
-        InetAddress to = local ? InetAddress.getLoopbackAddress() : Addressing.address(target.address());
-        new Bootstrap()
+        if (pumps.size() + connecting.size() >= SOCKETS_MAX) {
+            stream.reset(Reason.TOO_MANY);
+        } else {
+            connect(stream, local ? InetAddress.getLoopbackAddress() : Addressing.address(target.address()));
+        }
+    }
+
+    private void connect(Stream stream, InetAddress to) {
+        ChannelFuture attempt = new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .handler(new ChannelInboundHandlerAdapter())
-                .connect(new InetSocketAddress(to, target.port()))
-                .addListener((ChannelFuture connected) -> {
-                    if (connected.isSuccess()) {
-                        stream.accept();
-                        start((DuplexChannel) connected.channel(), stream, () -> {});
-                    } else {
-                        stream.reset(
-                                connected.cause() instanceof ConnectException ? Reason.REFUSED : Reason.UNREACHABLE);
-                    }
-                    line.touch();
-                });
+                .connect(new InetSocketAddress(to, stream.target().port()));
+        connecting.put(stream, attempt.channel());
+        attempt.addListener((ChannelFuture connected) -> {
+            connecting.remove(stream);
+            if (connected.isSuccess()) {
+                stream.accept();
+                start((DuplexChannel) connected.channel(), stream, () -> {});
+            } else {
+                stream.reset(connected.cause() instanceof ConnectException ? Reason.REFUSED : Reason.UNREACHABLE);
+            }
+            line.touch();
+        });
     }
 
     private void askNeighbour(Stream stream) {
@@ -296,7 +311,11 @@ public final class Egress implements Tunnels.Worker {
         if (call != null) {
             call.failed().accept(reason);
         }
-        Pump pump = pumps.remove(stream);
+        Channel attempt = connecting.remove(stream);
+        if (attempt != null) {
+            ChannelFuture unused = attempt.close();
+        }
+        Pump pump = pumps.get(stream);
         if (pump != null) {
             pump.lost(stream, reason);
         }
@@ -402,6 +421,7 @@ public final class Egress implements Tunnels.Worker {
             network.remove(number, this);
         }
         line.close(); // what waits is told so
+        pumps.values().forEach(Pump::giveUpSoon);
         datagrams.close();
     }
 }

@@ -21,6 +21,7 @@ public final class EgressRules {
             Network.parse("10.0.0.0/8"),
             Network.parse("100.64.0.0/10"),
             Network.parse("127.0.0.0/8"),
+            Network.parse("168.63.129.16"), // looks public, but is the host of every computer in Azure
             Network.parse("169.254.0.0/16"),
             Network.parse("172.16.0.0/12"),
             Network.parse("192.0.0.0/24"),

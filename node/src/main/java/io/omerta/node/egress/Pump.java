@@ -14,6 +14,9 @@ interface Pump {
     /** The stream was reset by the other side. */
     void lost(Stream stream, Reason reason);
 
+    /** Nothing more will come; what the other end does not take within some minutes, it does not get. */
+    default void giveUpSoon() {}
+
     /** Whether it can be forgotten. */
     boolean isOver();
 }

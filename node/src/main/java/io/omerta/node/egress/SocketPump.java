@@ -13,12 +13,15 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.omerta.node.stream.Reason;
 import io.omerta.node.stream.Stream;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Moves bytes between a socket and a stream, each as fast as the other takes them. */
 final class SocketPump extends ChannelInboundHandlerAdapter implements Pump {
     private static final int PIECE_BYTES_MIN = 2 << 10;
     private static final int PIECE_BYTES = 64 << 10;
+    private static final long LAST_WRITES_SECONDS = 600;
 
     private final DuplexChannel channel;
     private final Stream stream;
@@ -27,6 +30,10 @@ final class SocketPump extends ChannelInboundHandlerAdapter implements Pump {
     private @Nullable ByteBuf waiting;
     private boolean reading;
     private boolean ended;
+
+    /** The system has taken all of the stream, which is later than its end. */
+    private boolean outputEnded;
+
     private boolean inputEnded;
 
     private SocketPump(DuplexChannel channel, Stream stream, Runnable touch, Runnable whole) {
@@ -70,10 +77,13 @@ final class SocketPump extends ChannelInboundHandlerAdapter implements Pump {
             ended = true;
             afterWrites(written -> {
                 if (written.isSuccess()) {
+                    outputEnded = true;
                     whole.run();
+                    ChannelFuture unused = channel.shutdownOutput();
+                    closeIfDone();
+                } else {
+                    abort();
                 }
-                ChannelFuture unused = channel.shutdownOutput();
-                closeIfDone();
             });
         }
         pass();
@@ -130,7 +140,7 @@ final class SocketPump extends ChannelInboundHandlerAdapter implements Pump {
     }
 
     private void closeIfDone() {
-        if (ended && inputEnded) {
+        if (outputEnded && inputEnded) {
             ChannelFuture unused = channel.close();
         }
     }
@@ -155,7 +165,7 @@ final class SocketPump extends ChannelInboundHandlerAdapter implements Pump {
             waiting = null;
         }
         reading = true;
-        if (!ended || !inputEnded) {
+        if (!outputEnded || !inputEnded) {
             stream.reset(Reason.ABORTED);
             touch.run();
         }
@@ -166,10 +176,30 @@ final class SocketPump extends ChannelInboundHandlerAdapter implements Pump {
     @Override
     public void lost(Stream lost, Reason reason) {
         reading = true;
-        if (!ended && channel.isOpen() && channel instanceof SocketChannel tcp) {
-            tcp.config().setSoLinger(0);
+        if (!ended) {
+            resetOnClose();
         }
         afterWrites(ChannelFutureListener.CLOSE);
+        giveUpSoon();
+    }
+
+    private void resetOnClose() {
+        if (channel.isOpen() && channel instanceof SocketChannel tcp) {
+            tcp.config().setSoLinger(0);
+        }
+    }
+
+    @Override
+    public void giveUpSoon() {
+        Future<?> deadline = channel.eventLoop()
+                .schedule(
+                        () -> {
+                            resetOnClose();
+                            ChannelFuture unused = channel.close();
+                        },
+                        LAST_WRITES_SECONDS,
+                        TimeUnit.SECONDS);
+        channel.closeFuture().addListener(closed -> deadline.cancel(false));
     }
 
     @Override

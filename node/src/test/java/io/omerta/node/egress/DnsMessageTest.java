@@ -45,4 +45,15 @@ class DnsMessageTest {
             DnsMessage.addresses(asked, message);
         }
     }
+
+    @Test
+    void aNameIsNoOtherOneInDisguise() {
+        for (char hidden : new char[] {'.', 0, ' ', '\\'}) {
+            byte[] asked = DnsMessage.question("secret.example.net-.example.org");
+            asked[12 + "-secret.example.net".length()] = (byte) hidden;
+
+            assertNull(DnsMessage.read(ByteBuffer.wrap(asked)), "with character " + (int) hidden);
+        }
+        assertNotNull(DnsMessage.read(ByteBuffer.wrap(DnsMessage.question("_ldap._tcp.x-1.example.org"))));
+    }
 }
