@@ -1,5 +1,7 @@
 package io.omerta.cli;
 
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -7,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,23 +68,43 @@ final class MachineCopyCommand implements Callable<Integer> {
             throw new InvalidInputException(to + ": this is no folder, and none can be made there");
         }
         int exitCode = 0;
-        for (String packing : packings(sources)) {
-            int own = copy(ssh(sources.get(0).group(1), packing), List.of("tar", "-xf", "-", "-C", to));
+        for (Map.Entry<String, List<String>> folder : byFolder(sources).entrySet()) {
+            int own = fetch(sources.get(0).group(1), folder.getKey(), folder.getValue(), Path.of(to));
             exitCode = exitCode == 0 ? own : exitCode;
         }
         return exitCode;
     }
 
-    /** A command for each folder: BusyBox's tar looks for all names in the last one that it is given. */
-    private static Collection<String> packings(List<Matcher> sources) {
-        Map<String, String> byFolder = new LinkedHashMap<>();
+    /** The names in each folder: BusyBox's tar looks for all in the last one that it is given. */
+    private static Map<String, List<String>> byFolder(List<Matcher> sources) {
+        Map<String, List<String>> byFolder = new LinkedHashMap<>();
         for (Matcher source : sources) {
             Path path = Path.of(source.group(2)).normalize();
-            String folder = RentedMachines.quoted(Objects.toString(path.getParent(), path.isAbsolute() ? "/" : "."));
-            String name = " ./" + RentedMachines.quoted(Objects.toString(path.getFileName(), ""));
-            byFolder.put(folder, byFolder.getOrDefault(folder, "tar -cf - -C " + folder) + name);
+            path = path.endsWith("..") ? path.resolve(".") : path;
+            String name = Objects.toString(path.getFileName(), "");
+            byFolder.computeIfAbsent(
+                            Objects.toString(path.getParent(), path.isAbsolute() ? "/" : "."),
+                            unknown -> new ArrayList<>())
+                    .add(name.equals(".") ? "" : name);
         }
-        return byFolder.values();
+        return byFolder;
+    }
+
+    private int fetch(String id, String folder, List<String> names, Path to) throws InterruptedException {
+        StringBuilder packing = new StringBuilder("tar -cf - -C " + RentedMachines.quoted(folder));
+        names.forEach(name -> packing.append(" ./").append(RentedMachines.quoted(name)));
+        List<String> ssh = ssh(id, packing.toString());
+        try (FetchedFiles fetched = new FetchedFiles(to)) {
+            int exitCode = copy(ssh, fetched.unpacking());
+            List<String> unasked = fetched.keep(names);
+            if (!unasked.isEmpty()) {
+                throw new NodeRefusedException("the machine has also sent \"" + DeskClient.printable(unasked.get(0))
+                        + "\", which was not asked for and is left out: do not trust what has come from it");
+            }
+            return exitCode;
+        } catch (IOException e) {
+            throw new InvalidInputException("what has come cannot be put into " + to + ": " + FileTrouble.describe(e));
+        }
     }
 
     private List<String> ssh(String id, String line) {
