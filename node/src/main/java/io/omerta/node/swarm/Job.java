@@ -346,7 +346,7 @@ public final class Job implements AutoCloseable {
                     seconds[0] = TaskScript.seconds(output).orElse((System.nanoTime() - began) / 1e9);
                 });
                 book.ended(attempt, machine.id(), exitCode[0], seconds[0]);
-                unused = machine.run(script.forget(attempt), output -> {});
+                forget(machine, attempt);
                 return true;
             } catch (TaskScript.KeepingException e) {
                 tell("results cannot be kept, and wait on their machine: " + e.getMessage());
@@ -364,6 +364,14 @@ public final class Job implements AutoCloseable {
             }
         }
         return false;
+    }
+
+    private void forget(Fleet.Machine machine, Attempt attempt) {
+        try {
+            int unused = machine.run(script.forget(attempt), output -> {});
+        } catch (IOException e) {
+            // The task is done; what is wrong with the machine shows at the next one.
+        }
     }
 
     private void lose(String machine, String why) throws IOException {

@@ -19,6 +19,10 @@ import java.util.regex.Pattern;
  */
 final class TaskScript {
     private static final int HEADER_BYTES_MAX = 100;
+
+    /** A machine says itself how much it has, and a node that cannot write its journal has to stop. */
+    private static final long RESERVE_BYTES = 64 << 20;
+
     private static final String MARK = "omerta";
     private static final Pattern TIMES = Pattern.compile("([0-9]+\\.[0-9]+) ([0-9]+\\.[0-9]+)\n");
 
@@ -162,6 +166,12 @@ final class TaskScript {
                             + ": its disk, which is its memory, may be full",
                     e);
         }
+        long spare = Math.max(0, folder.toFile().getUsableSpace() - RESERVE_BYTES);
+        if (outBytes > spare || errBytes > spare - Math.max(0, outBytes)) {
+            throw new KeepingException(new IOException("task " + task + " has written "
+                    + ((outBytes >> 20) + (errBytes >> 20)) + " MiB, and the disk of " + folder + " has "
+                    + (spare >> 20) + " to spare"));
+        }
         copy(output, outBytes, folder.resolve(task + ".out"));
         copy(output, errBytes, folder.resolve(task + ".err"));
         return exitCode;
@@ -183,6 +193,9 @@ final class TaskScript {
                 }
                 left -= length;
             }
+        } catch (IOException e) {
+            Files.deleteIfExists(draft);
+            throw e;
         }
         try {
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
