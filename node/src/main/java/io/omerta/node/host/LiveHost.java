@@ -1,5 +1,6 @@
 package io.omerta.node.host;
 
+import io.omerta.node.share.FairQueue;
 import io.omerta.protocol.chain.Journal;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.HostLimits;
@@ -25,7 +26,7 @@ public final class LiveHost implements AutoCloseable {
      *
      * @param name of the threads
      * @param self the machine's own number: what it sends there comes back to it
-     * @param inputsMax messages and commands that may wait; more are refused
+     * @param inputsMax messages of others that may wait, see {@link FairQueue}; as many commands may
      * @param inputBytesMax length of all of them together
      * @param journal for this host alone; not closed by it
      */
@@ -45,6 +46,9 @@ public final class LiveHost implements AutoCloseable {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
+    /** @param sinceNanos when it came, by {@link HostClock#elapsedNanos} */
+    private record Waiting(long sinceNanos, Runnable task) {}
+
     private enum Phase {
         RUNNING,
         /** Takes what has arrived, brings everything to the disk, then ends. */
@@ -59,7 +63,7 @@ public final class LiveHost implements AutoCloseable {
 
     private final Object lock = new Object();
     // Changed under the lock only.
-    private final Inbox inbox;
+    private final FairQueue<Integer, Waiting> inbox;
     private volatile long durableEntries;
     private volatile Phase phase = Phase.RUNNING;
 
@@ -78,7 +82,7 @@ public final class LiveHost implements AutoCloseable {
     private LiveHost(Setup setup, Machine machine) {
         this.setup = setup;
         this.machine = machine;
-        this.inbox = new Inbox(setup.inputsMax(), setup.inputBytesMax());
+        this.inbox = new FairQueue<>(setup.inputsMax(), setup.inputBytesMax());
         this.carrier = new WithOneself(setup.carrier());
         this.commit = new GroupCommit(setup.name() + " journal", setup.journal(), this::advance, this::fail);
         this.thread = new Thread(this::run, setup.name());
@@ -120,11 +124,30 @@ public final class LiveHost implements AutoCloseable {
      * @return whether there was room for it, and the machine runs
      */
     public boolean receive(int from, byte[] payload) {
-        Rejection refused = enter(payload.length, () -> give(new Input.MessageReceived(from, payload)));
-        if (refused == Rejection.TOO_MANY_INPUTS) {
-            setup.listener().rejected(refused);
+        return enterFrom(from, payload.length, () -> give(new Input.MessageReceived(from, payload)));
+    }
+
+    /** Does something for a peer between two inputs, if there is room for it as for one of its messages. */
+    public boolean serve(int from, Runnable task) {
+        return enterFrom(from, 0, task);
+    }
+
+    private boolean enterFrom(int from, int bytes, Runnable task) {
+        FairQueue.Offered offered;
+        synchronized (lock) {
+            if (phase != Phase.RUNNING) {
+                return false;
+            }
+            Waiting input = new Waiting(setup.clock().elapsedNanos(), task);
+            offered = from == setup.self()
+                    ? new FairQueue.Offered(inbox.offerOwn(input, bytes), 0)
+                    : inbox.offer(from, input, bytes);
+            lock.notifyAll();
         }
-        return refused == null;
+        for (int lost = offered.displaced() + (offered.isTaken() ? 0 : 1); lost > 0; lost--) {
+            setup.listener().rejected(Rejection.TOO_MANY_INPUTS);
+        }
+        return offered.isTaken();
     }
 
     /** Gives the machine a command; whether there was room for it, and the machine runs. */
@@ -198,13 +221,13 @@ public final class LiveHost implements AutoCloseable {
         setup.listener().failed(cause);
     }
 
-    /** Lets the host's thread do something in its turn; null, or why it does not. */
+    /** Lets the host's thread do something for its owner in its turn; null, or why it does not. */
     private @Nullable Rejection enter(int bytes, Runnable task) {
         synchronized (lock) {
             if (phase != Phase.RUNNING) {
                 return Rejection.NOT_RUNNING;
             }
-            if (!inbox.offer(new Inbox.Waiting(setup.clock().elapsedNanos(), bytes, task))) {
+            if (!inbox.offerOwn(new Waiting(setup.clock().elapsedNanos(), task), bytes)) {
                 return Rejection.TOO_MANY_INPUTS;
             }
             lock.notifyAll();
@@ -243,7 +266,7 @@ public final class LiveHost implements AutoCloseable {
                     return () -> held.release(durable, carrier);
                 }
                 boolean isBehind = appendedEntries - durable > ENTRIES_AHEAD_MAX;
-                Inbox.Waiting first = isBehind ? null : inbox.first();
+                Waiting first = isBehind ? null : inbox.peek();
                 Long due = isBehind || phase == Phase.CLOSING ? null : timers.nextDueNanos();
                 long now = setup.clock().elapsedNanos();
                 if (isBehind || phase == Phase.CLOSING) {
@@ -256,7 +279,8 @@ public final class LiveHost implements AutoCloseable {
                     long timer = timers.takeNext();
                     return () -> give(new Input.TimerFired(timer));
                 } else if (first != null) {
-                    return inbox.take();
+                    inbox.poll();
+                    return first.task();
                 } else if (phase == Phase.CLOSING && appendedEntries == durable) {
                     return null;
                 } else {

@@ -223,4 +223,34 @@ class LiveHostTest {
             throw new IllegalStateException(e);
         }
     }
+
+    @Test
+    void whoSendsTooMuchKeepsOutNeitherOthersNorTheOwner() throws InterruptedException {
+        CountDownLatch mayGoOn = new CountDownLatch(1);
+        CountDownLatch isBusy = new CountDownLatch(1);
+        List<String> taken = new ArrayList<>();
+        LiveHost host = start(new InMemoryJournal(), 3, (nowNanos, input, effects) -> {
+            if (input instanceof Input.Command command) {
+                isBusy.countDown();
+                awaitCalmly(mayGoOn);
+                taken.add(command.name());
+            } else if (input instanceof Input.MessageReceived message) {
+                taken.add("from " + message.from());
+            }
+        });
+        host.command("wait", NOTHING);
+        isBusy.await();
+
+        for (int i = 0; i < 10; i++) {
+            host.receive(1, new byte[1]);
+        }
+        host.receive(2, new byte[1]);
+        host.receive(1, new byte[1]);
+        host.command("stop", NOTHING);
+        mayGoOn.countDown();
+        host.close();
+
+        assertEquals(List.of("wait", "from 1", "from 1", "from 2", "stop"), taken);
+        assertEquals(9, rejections.size());
+    }
 }
