@@ -71,7 +71,10 @@ final class MachineWishOptions {
     @Option(names = "--hours", paramLabel = "N", description = "The same in whole hours.")
     private @Nullable Integer hours;
 
-    @Option(names = "--price-max", paramLabel = "CREDITS", description = "Most that an hour may cost.")
+    @Option(
+            names = "--price-max",
+            paramLabel = "CREDITS",
+            description = "Most that an hour may cost (default, without --from: 20, or ten times the cheapest offer).")
     private String priceMax = "";
 
     @Option(

@@ -9,6 +9,7 @@ import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -280,10 +281,7 @@ public final class ImageStore {
      * @throws IOException if it cannot be told where a name leads; nothing is dropped then
      */
     public void forgetUnused() throws IOException {
-        List<Hash> named = new ArrayList<>();
-        for (String name : names()) {
-            find(name).ifPresent(image -> image.parts().forEach(part -> named.add(part.hash())));
-        }
+        List<Hash> named = named();
         try (Stream<Path> files = Files.list(parts)) {
             for (Path file : files.toList()) {
                 boolean old = Files.getLastModifiedTime(file)
@@ -293,6 +291,37 @@ public final class ImageStore {
                     Files.delete(file);
                 }
             }
+        }
+    }
+
+    private List<Hash> named() throws IOException {
+        List<Hash> named = new ArrayList<>();
+        for (String name : names()) {
+            find(name).ifPresent(image -> image.parts().forEach(part -> named.add(part.hash())));
+        }
+        return named;
+    }
+
+    /**
+     * The files of parts that no name leads to and that some images do not need, those first that were used longest ago. None if it
+     * cannot be told where a name leads.
+     */
+    public List<Path> unused(List<Image> needed) {
+        try (Stream<Path> files = Files.list(parts)) {
+            Set<String> kept = new TreeSet<>();
+            named().forEach(hash -> kept.add(hash.toHex()));
+            needed.forEach(
+                    image -> image.parts().forEach(part -> kept.add(part.hash().toHex())));
+            Map<Path, Long> used = new TreeMap<>();
+            files.filter(file ->
+                            !file.toString().endsWith(".draft") && !kept.contains(String.valueOf(file.getFileName())))
+                    .forEach(file -> used.put(file, file.toFile().lastModified()));
+            return used.entrySet().stream()
+                    .sorted(Map.Entry.comparingByValue())
+                    .map(Map.Entry::getKey)
+                    .toList();
+        } catch (IOException | UncheckedIOException unreadable) {
+            return List.of();
         }
     }
 }

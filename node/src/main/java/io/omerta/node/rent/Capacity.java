@@ -1,9 +1,16 @@
 package io.omerta.node.rent;
 
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.Order;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.LongSupplier;
 
@@ -15,6 +22,9 @@ import java.util.function.LongSupplier;
  * @param diskBytes what images and disks may still take
  */
 record Capacity(int cpus, long memoryBytes, LongSupplier diskBytes) {
+    /** Of images that are only kept for the next time. */
+    private static final int UNUSED_PARTS_MAX = 256;
+
     /** A core and a quarter of the memory stay the owner's. */
     static Capacity ofThisComputer(ImageStore images) {
         return new Capacity(
@@ -75,6 +85,39 @@ record Capacity(int cpus, long memoryBytes, LongSupplier diskBytes) {
                 ? "it has " + (disk >> 20) + " MiB of disk left, and this machine with its image needs "
                         + (((needed - 1) >> 20) + 1)
                 : "";
+    }
+
+    /** What there would be without the images that none of these machines needs. */
+    Capacity without(ImageStore images, List<Order> orders) {
+        long unused = unused(images, orders).stream()
+                .mapToLong(file -> file.toFile().length())
+                .sum();
+        return new Capacity(cpus, memoryBytes, () -> diskBytes.getAsLong() + unused);
+    }
+
+    private static List<Path> unused(ImageStore images, List<Order> orders) {
+        return images.unused(orders.stream().map(Order::image).toList());
+    }
+
+    /** Drops images of earlier machines, the oldest first, as far as another one needs their room; gives its {@link #refusal}. */
+    String makeRoom(Order order, List<Order> promised, ImageStore images) {
+        List<Order> all = new ArrayList<>(promised);
+        all.add(order);
+        String refusal = without(images, all).refusal(order, promised, images);
+        if (!refusal.isEmpty()) {
+            return refusal;
+        }
+        Deque<Path> unused = new ArrayDeque<>(unused(images, all));
+        while (!unused.isEmpty()
+                && (unused.size() > UNUSED_PARTS_MAX
+                        || !refusal(order, promised, images).isEmpty())) {
+            try {
+                Files.deleteIfExists(unused.remove());
+            } catch (IOException e) {
+                return "an image cannot be dropped: " + FileTrouble.reason(e);
+            }
+        }
+        return refusal(order, promised, images);
     }
 
     private static long diskBytes(Order order, ImageStore images) {

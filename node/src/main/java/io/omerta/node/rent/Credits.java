@@ -24,8 +24,10 @@ public final class Credits {
         return BigDecimal.valueOf(micros, 6).stripTrailingZeros().toPlainString();
     }
 
-    /** What a time costs, rounded up. */
+    /** What a time costs, rounded up; more than anybody has where that cannot be counted. */
     static long price(long microsPerHour, long seconds) {
-        return Math.floorDiv(Math.multiplyExact(microsPerHour, seconds) + HOUR_SECONDS - 1, HOUR_SECONDS);
+        long most = Long.MAX_VALUE - HOUR_SECONDS;
+        long product = seconds > 0 && microsPerHour > most / seconds ? most : microsPerHour * seconds;
+        return Math.floorDiv(product + HOUR_SECONDS - 1, HOUR_SECONDS);
     }
 }

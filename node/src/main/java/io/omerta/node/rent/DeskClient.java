@@ -56,7 +56,7 @@ public final class DeskClient implements Closeable {
 
     /** Others have a part in these texts, and they are printed on a terminal. */
     public static String printable(String text) {
-        return text.replaceAll("[\\p{Cntrl}&&[^\n\t]]", "");
+        return text.replaceAll("[\\p{Cc}&&[^\n\t]]", "");
     }
 
     private String line() throws IOException {

@@ -27,7 +27,7 @@ class Doorman implements LinkListener {
 
     /** The same for a lock of the second version, whose price the provider names itself. */
     interface AmountRule {
-        String refusal(PeerId from, Hash session, long amountMicros);
+        String refusal(Hash session, long amountMicros);
     }
 
     private static final String INTENT = "LOCK_INTENT";
@@ -80,7 +80,7 @@ class Doorman implements LinkListener {
         }
         Hash session = envelope.header().session();
         if (is(envelope, ShippedTransactions.MONEY_LOCK.id(), REQUEST)) {
-            return amountRule.refusal(from, session, amount.value());
+            return amountRule.refusal(session, amount.value());
         }
         return is(envelope, ShippedTransactions.ESCROW_LOCK.id(), INTENT)
                         && lock.get("hourly_rate") instanceof Value.Int rate

@@ -9,8 +9,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The rented machines of one job, which share a private network. */
@@ -21,6 +23,9 @@ final class JobFleet implements Fleet {
     private final Tenant tenant;
     private final Path socket;
     private final Wish wish;
+
+    /** What the job has reckoned with: a provider that asks for more by the time of renting does not get it. */
+    private volatile Map<PeerId, Long> microsPerHour = Map.of();
 
     /**
      * @param socket of this node
@@ -38,15 +43,20 @@ final class JobFleet implements Fleet {
 
     @Override
     public List<Place> places() {
-        return tenant.offers().stream()
-                .filter(offer -> offer.wouldSuit(wish))
+        List<Offer> offers = tenant.offers();
+        Wish bounded = Offer.bound(wish, offers);
+        List<Offer> suiting =
+                offers.stream().filter(offer -> offer.wouldSuit(bounded)).toList();
+        microsPerHour = suiting.stream().collect(Collectors.toMap(Offer::provider, Offer::microsPerHour));
+        return suiting.stream()
                 .map(offer -> new Place(offer.provider(), offer.free(), price(offer.microsPerHour(), wish.seconds())))
                 .toList();
     }
 
     @Override
     public Machine rent(PeerId provider, Consumer<String> say) throws IOException {
-        return new JobMachine(tenant.request(wish.from(provider), say::accept));
+        return new JobMachine(
+                tenant.request(wish.from(provider).atMost(microsPerHour.getOrDefault(provider, 0L)), say::accept));
     }
 
     private List<Rented> rented() {

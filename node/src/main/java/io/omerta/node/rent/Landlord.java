@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,10 @@ public final class Landlord implements AutoCloseable {
 
     private static final String TOO_SHORT = "it pays for less than ten minutes";
     private static final long HOUR_SECONDS = 3_600;
-    private static final long RATE_MAX = 10_000_000_000_000L;
+    static final long RATE_MAX = 10_000_000_000_000L;
+
+    /** Of promises that nothing has come of: they take no place, so anybody can have any number. */
+    private static final int FAILED_MAX = 256;
 
     /** Gives what machines wrote to their consoles last. */
     @FunctionalInterface
@@ -57,6 +61,10 @@ public final class Landlord implements AutoCloseable {
         volatile long fetchedBytes;
         volatile String trouble = "";
         volatile boolean ready;
+
+        @Nullable
+        Future<?> fetch;
+
         long paidSeconds;
         long runningSince;
 
@@ -83,11 +91,14 @@ public final class Landlord implements AutoCloseable {
     private final PartFetch fetch;
 
     private final Map<Hash, Promise> promises = new LinkedHashMap<>();
-    private final ExecutorService fetching = Executors.newFixedThreadPool(2, task -> {
+
+    /** A thread for each open promise, so that a consumer that sends nothing holds up nobody else. */
+    private final ExecutorService fetching = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "images");
         thread.setDaemon(true);
         return thread;
     });
+
     private @Nullable Rentals rentals;
     private Consoles consoles = session -> "";
     private Supplier<QemuMachines.Speed> speed = () -> new QemuMachines.Speed("", 0);
@@ -143,7 +154,7 @@ public final class Landlord implements AutoCloseable {
         }
         QemuMachines.Speed known = speed.get();
         long free = Math.min(offered.count() - taken(), capacity.places(promised()));
-        MachineSize largest = capacity.stock(offered.size(), promised());
+        MachineSize largest = capacity.without(images, promised()).stock(offered.size(), promised());
         return Note.about("offer")
                 .with("accelerator", known.accelerator())
                 .with("boot_millis", known.bootMillis())
@@ -179,6 +190,10 @@ public final class Landlord implements AutoCloseable {
             }
         });
         promises.entrySet().removeIf(entry -> entry.getValue().until - now < 0 && !present.contains(entry.getKey()));
+        List<Promise> failed = promises.values().stream()
+                .filter(promise -> !promise.used && !promise.isOpen())
+                .toList();
+        promises.values().removeAll(failed.subList(0, Math.max(0, failed.size() - FAILED_MAX)));
     }
 
     private synchronized Note reserve(PeerId from, Note question) {
@@ -208,7 +223,7 @@ public final class Landlord implements AutoCloseable {
         Promise promise = new Promise(order, offered);
         promises.put(session, promise);
         try {
-            fetching.execute(() -> fetch(promise));
+            promise.fetch = fetching.submit(() -> fetch(promise));
         } catch (RejectedExecutionException closing) {
             return Note.refusal("it is stopping");
         }
@@ -246,7 +261,7 @@ public final class Landlord implements AutoCloseable {
         if (taken() >= offered.count()) {
             return "all of its machines are taken";
         }
-        return capacity.refusal(order, promised(), images);
+        return capacity.makeRoom(order, promised(), images);
     }
 
     /** What takes memory and disk, or will. */
@@ -270,7 +285,16 @@ public final class Landlord implements AutoCloseable {
             CloudDisk.requireUsable(images, promise.order.image(), promise.order.size());
             promise.ready = true;
         } catch (IOException e) {
-            promise.trouble = FileTrouble.reason(e);
+            fail(promise, FileTrouble.reason(e));
+        }
+    }
+
+    private synchronized void fail(Promise promise, String why) {
+        if (promise.trouble.isEmpty()) {
+            promise.trouble = why;
+        }
+        if (promise.fetch != null) {
+            promise.fetch.cancel(true);
         }
     }
 
@@ -279,7 +303,7 @@ public final class Landlord implements AutoCloseable {
         forgetOld();
         Promise promise = promises.get(question.hash("session"));
         if (promise != null && promise.order.consumer().equals(from) && promise.isOpen()) {
-            promise.trouble = "its consumer has given the reservation back";
+            fail(promise, "its consumer has given the reservation back");
         }
         return Note.about("cancelled");
     }
@@ -343,9 +367,10 @@ public final class Landlord implements AutoCloseable {
         return promise != null && promise.order.consumer().equals(consumer) ? promise : null;
     }
 
-    /** Why so little is not worth the machine that was promised for a session, or an empty text. */
-    synchronized String refusesAmount(PeerId from, Hash session, long amountMicros) {
-        Promise promise = promise(session, from);
+    /** Why so little is not worth the machine that was promised for a session, whoever brings the lock, or an empty text. */
+    synchronized String refusesAmount(Hash session, long amountMicros) {
+        forgetOld();
+        Promise promise = promises.get(session);
         return promise != null && amountMicros < Credits.price(promise.microsPerHour, SECONDS_MIN) ? TOO_SHORT : "";
     }
 

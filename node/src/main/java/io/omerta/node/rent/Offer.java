@@ -25,6 +25,11 @@ public record Offer(
         boolean confined,
         QemuMachines.Speed speed,
         double roundTripMillis) {
+    /** Without a limit of its own, a consumer pays so many times what the cheapest asks, or what is usual. */
+    private static final int DEARER_MAX = 10;
+
+    private static final long USUAL_MICROS_PER_HOUR = 2 * Credits.MICROS;
+
     static Offer of(PeerId provider, Note answer, double roundTripMillis) {
         return new Offer(
                 provider,
@@ -41,6 +46,27 @@ public record Offer(
                         answer.text("accelerator").matches("[a-z]{1,8}") ? answer.text("accelerator") : "",
                         answer.number("boot_millis")),
                 roundTripMillis);
+    }
+
+    /** Whether a lock could be made for it at all. */
+    boolean isPossible() {
+        return microsPerHour > 0 && microsPerHour <= Landlord.RATE_MAX && hours > 0;
+    }
+
+    /**
+     * A wish with a limit to its price, unless it has one or names its providers: any member can ask for all that a consumer has,
+     * and would be paid when the others are taken.
+     */
+    static Wish bound(Wish wish, List<Offer> offers) {
+        if (wish.microsPerHourMax() != Long.MAX_VALUE || !wish.from().isEmpty()) {
+            return wish;
+        }
+        long cheapest = offers.stream()
+                .filter(offer -> offer.wouldSuit(wish))
+                .mapToLong(Offer::microsPerHour)
+                .min()
+                .orElse(0);
+        return wish.atMost(DEARER_MAX * Math.max(cheapest, USUAL_MICROS_PER_HOUR));
     }
 
     /** Whether a machine as somebody wants it can be had there, now. */
@@ -74,7 +100,7 @@ public record Offer(
             return (scratchBytes == 0 ? "has no disk" : "has " + (scratchBytes >> 20) + " MiB of disk") + " where "
                     + (wish.size().scratchBytes() >> 20) + " MiB are needed";
         }
-        if (hours * 3_600 < wish.seconds()) {
+        if (hours <= (wish.seconds() - 1) / 3_600) {
             return "lasts " + hours + " h at most";
         }
         return networks || wish.network().isEmpty() ? "" : "knows no private networks";
@@ -85,6 +111,11 @@ public record Offer(
         if (offers.isEmpty()) {
             return new RentException(
                     "nobody who can be reached offers machines; \"omerta node peers\" shows who can be");
+        }
+        if (offers.stream().anyMatch(offer -> offer.suits(wish))) {
+            return new RentException("all machines of up to "
+                    + Credits.text(bound(wish, offers).microsPerHourMax())
+                    + " credits an hour are taken; try again later, or allow dearer ones with --price-max");
         }
         List<String> lacking = offers.stream()
                 .map(offer -> offer.lacks(wish))

@@ -179,8 +179,8 @@ public final class Office implements ComputePort, AutoCloseable {
         return processes.hasRoom(session) ? "" : "all machines are taken";
     }
 
-    private String refusesAmount(PeerId from, Hash session, long amountMicros) {
-        return landlord == null ? "" : landlord.refusesAmount(from, session, amountMicros);
+    private String refusesAmount(Hash session, long amountMicros) {
+        return landlord == null ? "" : landlord.refusesAmount(session, amountMicros);
     }
 
     /**
@@ -196,7 +196,7 @@ public final class Office implements ComputePort, AutoCloseable {
                 setup.folder().resolve("rented"));
         tenant = mine;
         opened.onTunnel(tunnels::received);
-        opened.onRequest(this::requested);
+        opened.onRequest(new Questions(this::answered, answering));
         if (rentals != null) {
             rentals.serve(peer::command);
         }
@@ -238,22 +238,14 @@ public final class Office implements ComputePort, AutoCloseable {
         }
     }
 
-    /** An empty question is answered at once: it asks how long that takes. */
-    private void requested(PeerId from, byte[] content, Consumer<byte[]> answer) {
-        if (content.length == 0) {
-            answer.accept(content);
-        } else {
-            answering.execute(() -> answer.accept(answered(from, content)));
-        }
-    }
-
     byte[] answered(PeerId from, byte[] content) {
         Note question = Note.read(content);
         if (question == null) {
             return Note.refusal("this is no question").encode();
         }
         try {
-            byte[] part = PartFetch.answer(images, question);
+            Tenant mine = tenant;
+            byte[] part = mine != null && mine.isReservingWith(from) ? PartFetch.answer(images, question) : null;
             if (part != null) {
                 return part;
             }

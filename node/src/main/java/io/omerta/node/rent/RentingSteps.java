@@ -53,7 +53,9 @@ public final class RentingSteps {
 
     Rented take() throws IOException {
         List<Offer> offers = tenant.offers();
-        List<Offer> suiting = offers.stream().filter(offer -> offer.suits(wish)).toList();
+        Wish bounded = Offer.bound(wish, offers);
+        List<Offer> suiting =
+                offers.stream().filter(offer -> offer.suits(bounded)).toList();
         if (suiting.isEmpty()) {
             throw Offer.noneSuits(offers, wish);
         }
@@ -104,6 +106,7 @@ public final class RentingSteps {
 
     /** Reserves a machine; gives why that came to nothing, or an empty text. */
     private String refusal(Offer offer, Hash session, int number) throws IOException {
+        tenant.reserves(session, offer.provider());
         try {
             reserve(offer, session, number);
             return "";
@@ -112,6 +115,8 @@ public final class RentingSteps {
                 throw new RentException("the image \"" + wish.image() + "\" is damaged; make or add it again", e);
             }
             return name(offer) + ": " + e.getMessage();
+        } finally {
+            tenant.reserved(session);
         }
     }
 

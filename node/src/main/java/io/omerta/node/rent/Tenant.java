@@ -58,6 +58,7 @@ public final class Tenant implements AutoCloseable {
     private final Map<String, PrivateNetwork> networks = new HashMap<>();
     private final Map<Hash, Tenancy> tenancies = new ConcurrentHashMap<>();
     private final Map<Hash, Rented> known = new ConcurrentHashMap<>();
+    private final Map<Hash, PeerId> reserving = new ConcurrentHashMap<>();
     private final ExecutorService lookups = new ThreadPoolExecutor(
             LOOKUPS_AT_ONCE,
             LOOKUPS_AT_ONCE,
@@ -166,7 +167,10 @@ public final class Tenant implements AutoCloseable {
         List<Offer> offers = new ArrayList<>();
         asked.values().forEach(answer -> {
             try {
-                offers.add(answer.join());
+                Offer offer = answer.join();
+                if (offer.isPossible()) {
+                    offers.add(offer);
+                }
             } catch (CompletionException none) {
                 // It does not rent out, or not to this node, or does not answer.
             }
@@ -203,6 +207,19 @@ public final class Tenant implements AutoCloseable {
         }
         CloudDisk.requireUsable(images, image, wish.size());
         return image;
+    }
+
+    /** Lets a provider fetch images until {@link #reserved}. */
+    void reserves(Hash session, PeerId provider) {
+        reserving.put(session, provider);
+    }
+
+    void reserved(Hash session) {
+        reserving.remove(session);
+    }
+
+    boolean isReservingWith(PeerId provider) {
+        return reserving.containsValue(provider);
     }
 
     /** For how long a machine has said nothing. */

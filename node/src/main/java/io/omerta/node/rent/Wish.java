@@ -71,6 +71,11 @@ public record Wish(
         return new Wish(List.of(provider), image, size, seconds, microsPerHourMax, allow, network, mayLeave, start);
     }
 
+    /** The same with another limit to its price. */
+    Wish atMost(long microsPerHour) {
+        return new Wish(from, image, size, seconds, microsPerHour, allow, network, mayLeave, start);
+    }
+
     /** The same for a job, whose machines share a private network. */
     Wish in(JobOrder job) {
         return new Wish(from, image, size, seconds, microsPerHourMax, allow, job.id(), job.away(), start);

@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +50,7 @@ class LandlordTest {
     private Image image;
     private Rentals rentals;
     private long disk = 1L << 30;
+    private volatile boolean isSilent;
     private Landlord landlord;
 
     private static PeerId peer(int number) {
@@ -72,6 +75,9 @@ class LandlordTest {
                 new QemuCheck("qemu", "7.2", true),
                 mine,
                 (peer, question, patience) -> {
+                    if (isSilent) {
+                        return new CompletableFuture<>();
+                    }
                     try {
                         Note asked = Note.read(question);
                         assertNotNull(asked);
@@ -249,5 +255,53 @@ class LandlordTest {
         Files.write(theirs.file(image.parts().get(0)), kernel);
         assertEquals(
                 "", reserve(Hash.of(OTHER.toByteArray()), 1, 3_600, 2_000_000).refusal(), "its place is free again");
+    }
+
+    @Test
+    void imagesOfEarlierMachinesGiveWayToTheNextOneTheOldestFirst() throws IOException {
+        List<Image.Part> earlier = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            earlier.add(mine.add(Image.Role.CLOUD, Files.write(folder.resolve("part"), new byte[2_000_000 + i])));
+            Files.setLastModifiedTime(mine.file(earlier.get(i)), FileTime.fromMillis(1_000L * i));
+        }
+        mine.name("own", new Image(List.of(earlier.get(0))));
+        Capacity full = new Capacity(
+                1,
+                4 * MEMORY,
+                () -> 2_000_000
+                        * earlier.stream()
+                                .filter(part -> !Files.exists(mine.file(part)))
+                                .count());
+        Order order = new Order(CONSUMER, new MachineSize(1, MEMORY), image, "A".repeat(68), Order.ALONE);
+        Order tooLarge = new Order(CONSUMER, new MachineSize(1, MEMORY, 1L << 30), image, "A".repeat(68), Order.ALONE);
+
+        assertTrue(full.makeRoom(tooLarge, List.of(), mine).startsWith("it has 5 MiB of disk left"));
+        assertEquals(3, mine.unused(List.of()).size(), "nothing is dropped in vain");
+        assertEquals("", full.makeRoom(order, List.of(), mine));
+
+        assertEquals(
+                List.of(true, false, false, true),
+                earlier.stream().map(part -> Files.exists(mine.file(part))).toList());
+    }
+
+    @Test
+    @Timeout(30)
+    void reservationsThatWereGivenBackHoldUpNobodyAndAreNotKeptWithoutEnd() throws Exception {
+        isSilent = true;
+        for (int i = 0; i < 300; i++) {
+            Hash session = Hash.of(
+                    ByteBuffer.allocate(Hash.BYTES).putInt(3 << 24).putInt(i).array());
+            assertEquals("", reserve(session, 1, 3_600, 2_000_000).refusal());
+            landlord.answer(CONSUMER, Note.about("cancel").with("session", session));
+        }
+        assertEquals("it knows no such session of yours", state(CONSUMER), "of the first one");
+
+        isSilent = false;
+        reserve(SESSION, 1, 3_600, 2_000_000);
+
+        while (state(CONSUMER).equals("fetching")) {
+            Thread.sleep(5);
+        }
+        assertEquals("reserved", state(CONSUMER));
     }
 }

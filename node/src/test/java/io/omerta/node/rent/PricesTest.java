@@ -1,0 +1,159 @@
+package io.omerta.node.rent;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.omerta.node.machine.Image;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.swarm.Fleet;
+import io.omerta.node.tunnel.Tunnels;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A consumer among providers that ask what they like, and refuse each reservation. */
+class PricesTest {
+    private static final Wish ANY = Wish.of("small");
+
+    private final Map<PeerId, Note> offers = new LinkedHashMap<>();
+    private final List<PeerId> asked = new ArrayList<>();
+    private final Tunnels tunnels = new Tunnels((to, message) -> {});
+    private Tenant tenant;
+
+    @TempDir
+    private Path folder;
+
+    private static final class NoPayment implements Payment {
+        @Override
+        public void begin(Purchase purchase) {}
+
+        @Override
+        public Standing standing(Hash session) {
+            return new Standing(Stage.OVER, "", 0);
+        }
+
+        @Override
+        public void end(Hash session) {}
+    }
+
+    @BeforeEach
+    void open() throws IOException {
+        ImageStore images = new ImageStore(folder.resolve("images"));
+        Path file = Files.write(folder.resolve("part"), new byte[1]);
+        images.name(
+                "small",
+                new Image(List.of(images.add(Image.Role.KERNEL, file), images.add(Image.Role.INITRAMFS, file))));
+        tenant = new Tenant(
+                new Tenant.Ports(
+                        peer(0),
+                        new NoPayment(),
+                        (peer, question, patience) -> CompletableFuture.completedFuture(
+                                answer(peer, Note.read(question)).encode()),
+                        () -> List.copyOf(offers.keySet()),
+                        tunnels,
+                        name -> List.of()),
+                images,
+                folder);
+    }
+
+    @AfterEach
+    void close() {
+        tenant.close();
+        tunnels.close();
+    }
+
+    private Note answer(PeerId provider, Note question) {
+        if (question.about().equals("reserve")) {
+            assertEquals(
+                    List.of(provider),
+                    offers.keySet().stream().filter(tenant::isReservingWith).toList(),
+                    "who may fetch the image");
+            asked.add(provider);
+        }
+        return question.about().equals("offers") ? offers.get(provider) : Note.refusal("no");
+    }
+
+    private static PeerId peer(int number) {
+        byte[] key = new byte[PeerId.BYTES];
+        key[0] = (byte) number;
+        return PeerId.of(key);
+    }
+
+    private PeerId offers(int number, long microsPerHour, int free) {
+        offers.put(
+                peer(number),
+                Note.about("offer")
+                        .with("free", free)
+                        .with("cpus", 1)
+                        .with("memory", 1L << 30)
+                        .with("hours", Long.MAX_VALUE)
+                        .with("micros_per_hour", microsPerHour));
+        return peer(number);
+    }
+
+    private String refusal(Wish wish) {
+        return assertThrows(RentException.class, () -> tenant.request(wish, line -> {}))
+                .getMessage();
+    }
+
+    @Test
+    void whoAsksAFortuneIsNotPaidJustBecauseTheOthersAreTaken() {
+        offers(1, 3 * Credits.MICROS, 0);
+        PeerId greedy = offers(2, 900 * Credits.MICROS, 1);
+
+        assertEquals(
+                "all machines of up to 30 credits an hour are taken; try again later, or allow dearer ones with --price-max",
+                refusal(ANY));
+        assertEquals(List.of(), asked);
+
+        refusal(ANY.atMost(900 * Credits.MICROS));
+        refusal(ANY.from(greedy));
+        assertEquals(List.of(greedy, greedy), asked);
+    }
+
+    @Test
+    void anOfferForNextToNothingMakesNoUsualOneTooDear() {
+        offers(1, 1, 0);
+        PeerId usual = offers(2, 20 * Credits.MICROS, 1);
+
+        refusal(ANY);
+
+        assertEquals(List.of(usual), asked);
+        assertFalse(tenant.isReservingWith(usual));
+    }
+
+    @Test
+    void whatNobodyCouldPayIsNoOffer() {
+        offers(1, 0, 1);
+        offers(2, -5, 1);
+        offers(3, Long.MAX_VALUE, 1);
+
+        assertEquals(List.of(), tenant.offers());
+        assertEquals(Long.MAX_VALUE / 3_600 - 1, Credits.price(Landlord.RATE_MAX, 1L << 32), 1);
+    }
+
+    @Test
+    void aJobIsNotSpreadToWhoAsksAFortuneNorRentsAtAPriceThatHasRisen() {
+        PeerId usual = offers(1, Credits.MICROS, 1);
+        offers(2, 900 * Credits.MICROS, 1);
+        JobFleet fleet = new JobFleet(tenant, folder.resolve("socket"), ANY);
+
+        assertEquals(List.of(new Fleet.Place(usual, 1, Credits.MICROS)), fleet.places());
+
+        offers(1, 900 * Credits.MICROS, 1);
+        assertThrows(RentException.class, () -> fleet.rent(usual, line -> {}));
+        assertEquals(List.of(), asked);
+    }
+}
