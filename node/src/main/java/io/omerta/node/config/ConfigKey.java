@@ -92,7 +92,7 @@ public record ConfigKey<T>(
             "journal.compact_above",
             "size",
             "64 MiB",
-            "Length of the journal above which a start drops what has ended.",
+            "Length of the journal above which what has ended is dropped from it.",
             false,
             Quantity::bytes);
 

@@ -20,6 +20,7 @@ import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.peer.AddressBook;
+import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.PeerLimits;
@@ -87,6 +88,12 @@ public final class LivePeer implements AutoCloseable {
                             NoMachines.INSTANCE),
                     nowNanos,
                     journal);
+        }
+
+        /** For a journal that the peer is still writing. */
+        public JournalThinning thinning() {
+            return new JournalThinning(setup(
+                    RecordedPorts.unrecorded(), new PeerNumbers(identity.peerId(), NUMBERS_MAX), NoMachines.INSTANCE));
         }
 
         /** The time that a peer with this journal has written last. */
@@ -436,10 +443,8 @@ public final class LivePeer implements AutoCloseable {
             Life now = life;
             int sender = numbers.number(from);
             if (now.recollection() == null && Recall.isQuestion(message)) {
-                Future<?> unused = now.host().look(() -> {
-                    new ToLink().send(sender, Recall.of(now.peer(), from).toFrame());
-                    return true;
-                });
+                now.host().serve(sender, () -> new ToLink()
+                        .send(sender, Recall.of(now.peer(), from).toFrame()));
             } else {
                 now.host().receive(sender, message);
             }

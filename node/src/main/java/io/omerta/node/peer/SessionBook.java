@@ -13,6 +13,7 @@ import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.wire.PeerId;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,24 +39,21 @@ public final class SessionBook implements PeerObserver {
         default void stepped(SessionKey session, MachineInput input, Outcome outcome) {}
     }
 
-    /** Machines that are remembered. */
+    /** Machines that are remembered: so many of consumers, and so many others. */
     private static final int ENTRIES_MAX = 4_096;
 
-    private final Map<SessionKey, Configuration> last = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
+    private static final String CONSUMER = "Consumer";
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<SessionKey, Configuration> eldest) {
-            return size() > ENTRIES_MAX;
-        }
-    };
+    /** Apart, since anybody can begin the others, and what this node has rented is known by these alone. */
+    private final Map<SessionKey, Configuration> purchases = latest();
 
+    private final Map<SessionKey, Configuration> others = latest();
     private final Map<String, Long> refusals = new TreeMap<>();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final Map<String, Runnable> alarms = new ConcurrentHashMap<>();
     private volatile BiConsumer<PeerId, GossipRefusal> gossipRefused = (peer, reason) -> {};
     private volatile Consumer<PeerId> earlier = peer -> {};
-    private final Set<PeerId> knowVersion1Alone = ConcurrentHashMap.newKeySet();
+    private final Set<PeerId> knowVersion1Alone = Collections.synchronizedSet(Collections.newSetFromMap(latest()));
     private final Map<String, Long> messages = new TreeMap<>();
     private long proofs;
 
@@ -70,6 +68,17 @@ public final class SessionBook implements PeerObserver {
             countProof();
         }
     };
+
+    private static <K, V> Map<K, V> latest() {
+        return new LinkedHashMap<>(16, 0.75f, true) {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+                return size() > ENTRIES_MAX;
+            }
+        };
+    }
 
     public void listen(Listener listener) {
         listeners.add(listener);
@@ -99,14 +108,16 @@ public final class SessionBook implements PeerObserver {
         return knowVersion1Alone.contains(peer);
     }
 
-    /** The machines that moved last, the latest at the end. */
+    /** The machines that moved last, those of consumers at the end. */
     public synchronized Map<SessionKey, Configuration> machines() {
-        return new LinkedHashMap<>(last);
+        Map<SessionKey, Configuration> all = new LinkedHashMap<>(others);
+        all.putAll(purchases);
+        return all;
     }
 
     /** How many of them have begun and not ended. */
     public synchronized long open() {
-        return last.values().stream()
+        return machines().values().stream()
                 .filter(machine ->
                         !machine.state().terminal() && !machine.state().initial())
                 .count();
@@ -114,7 +125,7 @@ public final class SessionBook implements PeerObserver {
 
     /** A machine as it is now, or as it ended. */
     public synchronized Optional<Configuration> machine(SessionKey session) {
-        return Optional.ofNullable(last.get(session));
+        return Optional.ofNullable(purchases.get(session)).or(() -> Optional.ofNullable(others.get(session)));
     }
 
     /** How often something came to nothing, by reason. */
@@ -136,7 +147,11 @@ public final class SessionBook implements PeerObserver {
     public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
         Configuration before;
         synchronized (this) {
-            before = last.put(session, outcome.next());
+            boolean isPurchase =
+                    session.role().equals(CONSUMER) && !outcome.next().state().initial();
+            Configuration elsewhere = (isPurchase ? others : purchases).remove(session);
+            Configuration here = (isPurchase ? purchases : others).put(session, outcome.next());
+            before = here == null ? elsewhere : here;
             if (input instanceof MachineInput.Received) {
                 messages.merge(session.transaction(), 1L, Long::sum);
             }

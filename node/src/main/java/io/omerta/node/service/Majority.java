@@ -47,6 +47,11 @@ final class Majority {
         return 2 * said.size() > all.size();
     }
 
+    synchronized Set<PeerId> sayers() {
+        forget();
+        return Set.copyOf(said.keySet());
+    }
+
     private void forget() {
         long now = clockNanos.getAsLong();
         said.values().removeIf(at -> now - at > FORGOTTEN_NANOS);

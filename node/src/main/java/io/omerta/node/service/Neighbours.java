@@ -12,11 +12,24 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 
 /** Knows who is connected, and what most of them say about this node. Logs it. For use by several threads. */
 final class Neighbours {
-    /** Another node with the identity of this one, as the neighbours tell of it. */
-    record Twin(long beganMillis, InetSocketAddress where) {
+    private static final long TELL_AGAIN_NANOS = 1_000_000_000;
+
+    /** Another node with the identity of this one, as some neighbours tell of it. */
+    record Twin(long beganMillis, InetSocketAddress where, Set<PeerId> toldBy) {
+        /** Names are free: if any neighbour is believed, those who tell of it must have more than half of that belief. */
+        boolean isBelieved(List<PeerId> neighbours, ToLongFunction<PeerId> believedMicros) {
+            long all = neighbours.stream().mapToLong(believedMicros).sum();
+            long telling = neighbours.stream()
+                    .filter(toldBy::contains)
+                    .mapToLong(believedMicros)
+                    .sum();
+            return all == 0 || 2 * telling > all;
+        }
+
         /** For people. */
         String text() {
             return "began at " + Instant.ofEpochMilli(beganMillis) + " and is at " + AddressText.of(where);
@@ -84,6 +97,8 @@ final class Neighbours {
     /** Hears what a link tells another listener. */
     LinkListener before(LinkListener next) {
         return new LinkListener() {
+            private long toldAt = System.nanoTime();
+
             @Override
             public void received(PeerId from, byte[] message) {
                 next.received(from, message);
@@ -114,17 +129,19 @@ final class Neighbours {
 
             @Override
             public void anotherSelf(PeerId by, long beganMillis, InetSocketAddress where) {
-                Twin twin = new Twin(beganMillis, where);
-                if (twins.say(by)) { // one word is enough for a warning, not for an end
+                boolean isNews = twins.say(by);
+                if (isNews) { // one word is enough for a warning, not for an end
                     log.warn(
                             "another node runs under this identity: keep one of the two folders and remove the other",
                             "it",
-                            twin.text(),
+                            new Twin(beganMillis, where, Set.of(by)).text(),
                             "says peer",
                             names.text(by));
                 }
-                if (twins.isMostOf(connected)) {
-                    onTwin.accept(twin);
+                boolean isDue = isNews || System.nanoTime() - toldAt > TELL_AGAIN_NANOS;
+                if (isDue && twins.isMostOf(connected)) {
+                    toldAt = System.nanoTime();
+                    onTwin.accept(new Twin(beganMillis, where, twins.sayers()));
                 }
                 next.anotherSelf(by, beganMillis, where);
             }

@@ -21,6 +21,7 @@ import io.omerta.node.recording.Recorder;
 import io.omerta.node.rent.Office;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
+import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.gossip.GossipRefusal;
 import io.omerta.protocol.host.Rejection;
@@ -92,13 +93,14 @@ public final class RunningNode implements AutoCloseable {
             NodeFolder folder = start.folder();
             NodeExamination.requireRoom(folder);
             RentingSettings.requirePrograms(config);
-            FileJournal journal = opened(FileJournal.open(folder.journal(), folder.synced()));
-            if (journal.isDoubtful()) {
+            FileJournal file = opened(FileJournal.open(folder.journal(), folder.synced()));
+            if (file.isDoubtful()) {
                 folder.origin().doubt();
             }
             this.identity = folder.identity(start.passphrase(), new SecureRandom());
             LivePeer.Self self = self(folder, identity, config);
-            compact(self, journal);
+            ShrinkingJournal journal = new JournalCare(this::ownPeer, config.get(ConfigKey.JOURNAL_BYTES), log)
+                    .begin(file, start.clock().wallNanos());
             this.office = opened(Office.open(officeSetup(), book));
             book.onFirst(PeerRefusal.ANOTHER_SELF.label(), this::doubt);
             book.onGossipRefused((from, reason) -> {
@@ -165,9 +167,21 @@ public final class RunningNode implements AutoCloseable {
     /** Of two nodes with one identity the later one ends: it is the copy. */
     private void meetTwin(Neighbours.Twin twin) {
         if (twin.beganMillis() < beganMillis) {
-            end(new NodeRefusedException("another node runs under this identity: it " + twin.text()
-                    + ". This one began later and ends; keep one of the two folders and remove the other"));
+            var unused = peer.look(known -> {
+                if (twin.isBelieved(neighbours.connected(), neighbour -> believedMicros(known, neighbour))) {
+                    end(new NodeRefusedException("another node runs under this identity: it " + twin.text()
+                            + ". This one began later and ends; keep one of the two folders and remove the other"));
+                }
+                return true;
+            });
         }
+    }
+
+    private static long believedMicros(Peer known, PeerId neighbour) {
+        return known.money()
+                .map(money ->
+                        money.belief().believedMicros(neighbour, money.books().nowSeconds()))
+                .orElse(0L);
     }
 
     /** Not before the peer acts: what it repeats of its journal must move no machine. */
@@ -213,12 +227,8 @@ public final class RunningNode implements AutoCloseable {
         return part;
     }
 
-    private void compact(LivePeer.Self self, FileJournal journal) {
-        if (journal.bytes() > config.get(ConfigKey.JOURNAL_BYTES)) {
-            long before = journal.bytes();
-            journal.replace(self.compacted(start.clock().wallNanos(), journal.readAll()));
-            log.info("journal compacted", "from bytes", "" + before, "to bytes", "" + journal.bytes());
-        }
+    private LivePeer.Self ownPeer() {
+        return self(start.folder(), identity, config);
     }
 
     private @Nullable Recorder recorder() throws IOException {

@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * reading the file again tells what is there. Not for use by several threads; a second process is kept out by a lock.
  */
 public final class FileJournal implements Journal, Closeable {
+    /** A longer file is not read into the heap, which may be smaller than it. */
+    private static final int COPIED_BYTES_MAX = 16 << 20;
+
     private final Path file;
     private FileChannel channel;
     private FileLock lock;
@@ -84,12 +88,12 @@ public final class FileJournal implements Journal, Closeable {
     private static List<byte[]> entries(Path file, @Nullable Path mark) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             ByteBuffer content = content(channel);
-            JournalScan scan = JournalScan.of(content);
+            List<byte[]> entries = new ArrayList<>();
+            JournalScan scan = JournalScan.of(content, entries::add);
             if (scan.damage() != null && (mark == null || !scan.isTorn(content, SyncedMark.read(mark)))) {
-                throw JournalException.damaged(
-                        file, scan.goodBytes(), scan.entries().size(), scan.damage());
+                throw JournalException.damaged(file, scan.goodBytes(), scan.entries(), scan.damage());
             }
-            return scan.entries();
+            return entries;
         } catch (NoSuchFileException e) {
             throw JournalException.foreign(file, "there is no such file");
         } catch (IOException e) {
@@ -146,14 +150,13 @@ public final class FileJournal implements Journal, Closeable {
     /** Finds the end of the journal; gives whether it is one of the first version. */
     private boolean begin(boolean recovering) throws IOException {
         ByteBuffer content = content(channel);
-        JournalScan scan = JournalScan.of(content);
+        JournalScan scan = JournalScan.of(content, entry -> {});
         long synced = mark == null ? 0 : mark.read();
         boolean isTorn = scan.isTorn(content, synced);
         doubtful = synced > scan.goodBytes() || (isTorn && synced == 0);
         if (scan.damage() != null && !isTorn) {
             if (!recovering) {
-                throw JournalException.damaged(
-                        file, scan.goodBytes(), scan.entries().size(), scan.damage());
+                throw JournalException.damaged(file, scan.goodBytes(), scan.entries(), scan.damage());
             }
             if (scan.goodBytes() < JournalFormat.MARK_BYTES) {
                 throw JournalException.foreign(file, scan.damage());
@@ -190,6 +193,9 @@ public final class FileJournal implements Journal, Closeable {
         if (bytes > Integer.MAX_VALUE) {
             throw new IOException("it has " + bytes + " bytes, at most " + Integer.MAX_VALUE + " can be read");
         }
+        if (bytes > COPIED_BYTES_MAX) {
+            return channel.map(FileChannel.MapMode.READ_ONLY, 0, bytes);
+        }
         ByteBuffer content = ByteBuffer.allocate((int) bytes);
         while (content.hasRemaining() && channel.read(content, content.position()) >= 0) {
             // until all of it is read
@@ -223,14 +229,27 @@ public final class FileJournal implements Journal, Closeable {
     /** @throws JournalException if the file was damaged since it was opened */
     @Override
     public List<byte[]> readAll() {
+        List<byte[]> entries = new ArrayList<>();
+        snapshot().forEach(entries::add);
+        return entries;
+    }
+
+    /** The entries that a journal had at one moment. For any thread, whatever is appended or replaced meanwhile. */
+    public interface Snapshot {
+        /** @throws JournalException if the file was damaged since it was opened */
+        void forEach(Consumer<byte[]> taker);
+    }
+
+    public Snapshot snapshot() {
         requireUsable();
         try {
-            JournalScan scan = JournalScan.of(content(channel));
-            if (scan.damage() != null) {
-                throw JournalException.damaged(
-                        file, scan.goodBytes(), scan.entries().size(), scan.damage());
-            }
-            return new ArrayList<>(scan.entries());
+            ByteBuffer content = content(channel);
+            return taker -> {
+                JournalScan scan = JournalScan.of(content, taker);
+                if (scan.damage() != null) {
+                    throw JournalException.damaged(file, scan.goodBytes(), scan.entries(), scan.damage());
+                }
+            };
         } catch (IOException e) {
             throw fail("read the journal", e);
         }
@@ -247,6 +266,9 @@ public final class FileJournal implements Journal, Closeable {
             boolean unused = successor.begin(false);
             entries.forEach(successor::append);
             successor.sync();
+            if (mark != null) { // or after a crash the shorter journal would seem to lack its end
+                mark.write(Math.min(mark.read(), successor.bytes()));
+            }
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             forceDirectory();
             release();

@@ -1,25 +1,23 @@
 package io.omerta.node.store;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the bytes of a journal file hold.
  *
- * @param entries that are intact, from the first one on
+ * @param entries how many are intact, from the first one on
  * @param goodBytes length of the file up to the end of the last intact entry
  * @param checksum with which the last intact entry ends
  * @param damage what is wrong with the bytes that follow, or null if there are none or an append was cut off there
  * @param isFirstVersion whether it has the mark of the first version
  */
-record JournalScan(
-        List<byte[]> entries, long goodBytes, int checksum, @Nullable String damage, boolean isFirstVersion) {
+record JournalScan(int entries, long goodBytes, int checksum, @Nullable String damage, boolean isFirstVersion) {
     private static final int SECTOR_BYTES = 512;
 
-    /** Reads as far as everything is right. */
-    static JournalScan of(ByteBuffer file) {
+    /** Reads as far as everything is right, and gives each entry away. */
+    static JournalScan of(ByteBuffer file, Consumer<byte[]> taker) {
         int common = Math.min(JournalFormat.MARK_BYTES, file.remaining());
         boolean isFirst = begins(file, JournalFormat.firstMark(), common);
         if (!isFirst && !begins(file, JournalFormat.mark(), common)) {
@@ -28,7 +26,7 @@ record JournalScan(
         if (common < JournalFormat.MARK_BYTES) {
             return empty(null);
         }
-        List<byte[]> entries = new ArrayList<>();
+        int entries = 0;
         int checksum = JournalFormat.seed(isFirst ? JournalFormat.firstMark() : JournalFormat.mark());
         int at = JournalFormat.MARK_BYTES;
         while (file.limit() - at >= JournalFormat.HEADER_BYTES) {
@@ -48,7 +46,8 @@ record JournalScan(
             if (file.getInt(begin + length) != end) {
                 return new JournalScan(entries, at, checksum, "the content of an entry is not right", isFirst);
             }
-            entries.add(entry);
+            taker.accept(entry);
+            entries++;
             checksum = end;
             at = begin + length + JournalFormat.TRAILER_BYTES;
         }
@@ -60,7 +59,7 @@ record JournalScan(
     }
 
     private static JournalScan empty(@Nullable String damage) {
-        return new JournalScan(List.of(), 0, JournalFormat.seed(JournalFormat.mark()), damage, false);
+        return new JournalScan(0, 0, JournalFormat.seed(JournalFormat.mark()), damage, false);
     }
 
     /** Whether the damage is that of a power failure, behind what is known to be synced. */

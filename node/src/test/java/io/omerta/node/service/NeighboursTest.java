@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.config.ConfigKey.LogFormat;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,5 +63,15 @@ class NeighboursTest {
         assertTrue(log.contains("192.0.2.1:9999"), log);
         listener.anotherSelf(peer(2), 0, where);
         assertEquals(1, believed.size());
+    }
+
+    @Test
+    void aTwinIsBelievedByTheBeliefOfThoseWhoTellOfIt() {
+        Neighbours.Twin twin = new Neighbours.Twin(0, new InetSocketAddress(9), Set.of(peer(1), peer(2)));
+        List<PeerId> all = List.of(peer(1), peer(2), peer(3));
+
+        assertTrue(twin.isBelieved(all, peer -> 20));
+        assertTrue(twin.isBelieved(all, peer -> 0));
+        assertFalse(twin.isBelieved(all, peer -> peer.equals(peer(3)) ? 20 : 10));
     }
 }

@@ -13,7 +13,9 @@ import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
@@ -35,15 +37,18 @@ final class NodeProcess {
     }
 
     /** Starts it with nothing of the simulator on its classpath. */
-    static Process start(NodeFolder folder, Path log) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        slimClasspath(),
-                        NodeProcess.class.getName(),
-                        folder.root().toString())
+    static Process start(NodeFolder folder, Path log, String... javaOptions) throws IOException {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1"));
+        words.addAll(List.of(javaOptions));
+        words.addAll(List.of(
+                "-cp",
+                slimClasspath(),
+                NodeProcess.class.getName(),
+                folder.root().toString()));
+        return new ProcessBuilder(words)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();

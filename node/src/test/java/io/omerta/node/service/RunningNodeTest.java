@@ -19,6 +19,7 @@ import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
@@ -52,6 +53,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunningNodeTest {
@@ -398,5 +400,26 @@ class RunningNodeTest {
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
         return response.statusCode() + " " + response.body();
+    }
+
+    @Test
+    @Timeout(120)
+    void theJournalIsCompactedWhileTheNodeRunsAndLeadsToTheSameChain() throws Exception {
+        NodeFolder folder = made("node");
+        Checkpoint written;
+        try (RunningNode node = start(folder, config().with(ConfigKey.JOURNAL_BYTES, 3_000L), 0)) {
+            long before = 0;
+            for (int shrunk = 0; shrunk < 3; ) {
+                appendBlock(node);
+                Thread.sleep(2);
+                long now = Files.size(folder.journal());
+                shrunk += now < before ? 1 : 0;
+                before = now;
+            }
+            written = node.look(peer -> peer.chain().checkpoint());
+        }
+        try (RunningNode node = start(folder, config(), 0)) {
+            assertEquals(written, node.look(peer -> peer.chain().checkpoint()));
+        }
     }
 }

@@ -29,7 +29,7 @@ class MoneyOfPeersTest {
     private static final int OWNER = 3;
     private static final int WATCHED = 4;
 
-    private static PeerMesh mesh() {
+    static PeerMesh mesh() {
         PeerMesh mesh = new PeerMesh(3, PeerMesh.QUIET, 0);
         mesh.transactions = new ArrayList<>(mesh.transactions);
         for (ShippedTransactions ofVersion2 : ShippedTransactions.ofVersion(2)) {

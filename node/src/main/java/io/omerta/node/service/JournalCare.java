@@ -1,0 +1,72 @@
+package io.omerta.node.service;
+
+import io.omerta.node.ops.EventLog;
+import io.omerta.node.peer.LivePeer;
+import io.omerta.node.store.FileJournal;
+import io.omerta.node.store.ShrinkingJournal;
+import io.omerta.protocol.peer.JournalThinning;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Keeps the journal of a node so short that the next start has memory for it. */
+final class JournalCare implements ShrinkingJournal.Listener {
+    /** Compacting takes some times as much memory as what is kept is long. */
+    private static final int HEAP_PARTS = 8;
+
+    private final Supplier<LivePeer.Self> self;
+    private final long bytesMax;
+    private final EventLog log;
+
+    /** @param self gives the peer with a verifier of its own each time, for use on another thread */
+    JournalCare(Supplier<LivePeer.Self> self, long bytesMax, EventLog log) {
+        this.self = self;
+        this.bytesMax = bytesMax;
+        this.log = log;
+    }
+
+    /** Drops all that has ended if the journal is long, and gives one that drops ended sessions while the node runs. */
+    ShrinkingJournal begin(FileJournal journal, long nowNanos) {
+        long before = journal.bytes();
+        if (before > bytesMax) {
+            log.info("compacting the journal", "bytes", "" + before);
+            journal.replace(self.get().compacted(nowNanos, thinned(journal.snapshot(), Long.MAX_VALUE)));
+            shortened(before, journal.bytes());
+        }
+        return new ShrinkingJournal(
+                journal, bytesMax, snapshot -> thinned(snapshot, spareBytes()), JournalCare::inBackground, this);
+    }
+
+    private static long spareBytes() {
+        return Runtime.getRuntime().maxMemory() / HEAP_PARTS;
+    }
+
+    /** @param heldBytesMax a node that runs does not risk its memory for this */
+    private List<byte[]> thinned(FileJournal.Snapshot snapshot, long heldBytesMax) {
+        JournalThinning thinning = self.get().thinning();
+        snapshot.forEach(entry -> {
+            thinning.add(entry);
+            if (thinning.heldBytes() > heldBytesMax) {
+                throw new IllegalStateException("more than " + (heldBytesMax >> 20) + " MiB of it are in use at once; "
+                        + "restart the node soon, with OMERTA_JAVA_OPTS=-Xmx"
+                        + (4 * Runtime.getRuntime().maxMemory() >> 20) + "m");
+            }
+        });
+        return thinning.entries();
+    }
+
+    private static void inBackground(Runnable task) {
+        Thread thread = new Thread(task, "journal shrinks");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    @Override
+    public void shortened(long fromBytes, long toBytes) {
+        log.info("journal compacted", "from bytes", "" + fromBytes, "to bytes", "" + toBytes);
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+        log.warn("the journal cannot be compacted, and goes on as it is", "why", String.valueOf(cause.getMessage()));
+    }
+}
