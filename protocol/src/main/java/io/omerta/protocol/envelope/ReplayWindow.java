@@ -39,6 +39,29 @@ public final class ReplayWindow {
 
     private int wideWords;
 
+    /** How many pairs of sender and type it holds. */
+    public int size() {
+        return count;
+    }
+
+    /** Forgets the message that was noted last, if it has made the window larger than a size. */
+    public void shrinkTo(int size) {
+        if (count > size) {
+            long entry = entries[--count];
+            wideWords -= (int) entry < 0 ? 2 : 0;
+            int from = senderOf(entry);
+            boolean isOnlyOne = true;
+            for (int i = 0; i < count; i++) {
+                isOnlyOne &= senderOf(entries[i]) != from;
+            }
+            senderCount -= isOnlyOne ? 1 : 0;
+        }
+    }
+
+    private static int senderOf(long entry) {
+        return (int) (entry >>> (Integer.SIZE + MESSAGE_BITS));
+    }
+
     /** Why a message cannot be added, or null if it can. */
     @Nullable
     Refusal refusal(PeerId sender, int message, long sequence) {

@@ -4,7 +4,6 @@ import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shortens the journal of a {@link SessionHost} without changing what is restored from it: of the inputs of sessions that
@@ -63,25 +62,25 @@ public final class JournalCompaction {
 
     private static List<byte[]> rewritten(List<Step> steps, Set<SessionKey> kept) {
         List<byte[]> entries = new ArrayList<>();
-        @Nullable Remainder waiting = null;
+        List<Remainder> waiting = new ArrayList<>();
+        long waitingBytes = 0;
         for (Step step : steps) {
-            if (step.touched().stream().anyMatch(kept::contains)) {
-                if (waiting != null) {
-                    entries.add(waiting.encode());
-                    waiting = null;
-                }
+            boolean isKept = step.touched().stream().anyMatch(kept::contains);
+            int bytes = isKept ? 0 : step.remainder().contentBytes();
+            if (!waiting.isEmpty() && (isKept || waitingBytes + bytes > REMAINDER_BYTES)) {
+                entries.add(Remainder.of(waiting).encode());
+                waiting.clear();
+                waitingBytes = 0;
+            }
+            if (isKept) {
                 entries.add(step.entry());
-            } else if (waiting == null) {
-                waiting = step.remainder();
-            } else if (waiting.encodedBytes() + step.remainder().encodedBytes() > REMAINDER_BYTES) {
-                entries.add(waiting.encode());
-                waiting = step.remainder();
             } else {
-                waiting = waiting.and(step.remainder());
+                waiting.add(step.remainder());
+                waitingBytes += bytes;
             }
         }
-        if (waiting != null) {
-            entries.add(waiting.encode());
+        if (!waiting.isEmpty()) {
+            entries.add(Remainder.of(waiting).encode());
         }
         return entries;
     }

@@ -20,7 +20,6 @@ import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -79,9 +78,16 @@ record Remainder(long numbers, List<Appended> blocks, List<SessionKey> ended) {
         return CODEC.encode(this);
     }
 
-    /** Length of the encoding. */
-    int encodedBytes() {
-        return toStruct().encodedBytes();
+    /** Length of the encodings of its blocks and sessions. */
+    int contentBytes() {
+        int bytes = 0;
+        for (Appended block : blocks) {
+            bytes += Appended.CODEC.toStruct(block).encodedBytes();
+        }
+        for (SessionKey key : ended) {
+            bytes += KEY.toStruct(key).encodedBytes();
+        }
+        return bytes;
     }
 
     /** The remainder that an entry is, or null if it is none. */
@@ -89,13 +95,12 @@ record Remainder(long numbers, List<Appended> blocks, List<SessionKey> ended) {
         return CODEC.parse(entry) instanceof Parsed.Read<Remainder> read ? read.record() : null;
     }
 
-    /** This one and what is left of later inputs. */
-    Remainder and(Remainder later) {
-        List<Appended> allBlocks = new ArrayList<>(blocks);
-        allBlocks.addAll(later.blocks);
-        List<SessionKey> allEnded = new ArrayList<>(ended);
-        allEnded.addAll(later.ended);
-        return new Remainder(later.numbers, allBlocks, allEnded);
+    /** What is left of several inputs, at least one, in their order. */
+    static Remainder of(List<Remainder> all) {
+        return new Remainder(
+                all.get(all.size() - 1).numbers,
+                all.stream().flatMap(each -> each.blocks.stream()).toList(),
+                all.stream().flatMap(each -> each.ended.stream()).toList());
     }
 
     private Struct toStruct() {

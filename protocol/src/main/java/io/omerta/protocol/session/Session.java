@@ -38,6 +38,9 @@ final class Session {
     /** How often the machine drew random bytes. */
     long draws;
 
+    /** See {@link IdleMessages}. */
+    long idleBytes;
+
     /** A bit for each timer that runs. */
     private long armed;
 

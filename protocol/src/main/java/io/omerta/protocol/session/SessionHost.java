@@ -248,6 +248,13 @@ public final class SessionHost implements Machine {
         if (present.isEmpty()) {
             observer.refused(SessionRefusal.NO_SESSION, mail.message());
         }
+        for (int i = 0; i < present.size() && !turn.answers.areEarlier(); i++) {
+            if (sessions.idle.refusesForSeveral(present.get(i), parcel.length())) {
+                observer.refused(SessionRefusal.TOO_MANY_IDLE, present.get(i).key);
+                return;
+            }
+        }
+        turn.isForSeveral = true;
         for (int i = 0; i < present.size(); i++) {
             admit(turn, present.get(i), mail);
         }
@@ -289,6 +296,7 @@ public final class SessionHost implements Machine {
 
     private void admit(Turn turn, Session session, Mail mail) {
         Admission admission = session.part.admission();
+        turn.windowBefore = session.window.size();
         if (mail instanceof SealedMessage sealed && admission.isMadeByTheSame(sealed)) {
             if (session.isCompared) {
                 admission.compare(self, session.id, sealed);
@@ -363,7 +371,10 @@ public final class SessionHost implements Machine {
             session.number = numbers++;
             take(turn, session, new MachineInput.Start());
         }
-        take(turn, session, input);
+        if (!take(turn, session, input)) {
+            numbers -= isNew ? 1 : 0;
+            return;
+        }
         Session displaced = sessions.file(session);
         if (displaced != null) {
             displaced.forEachArmed(timer -> turn.cancelTimer(timerName(displaced, timer)));
@@ -384,24 +395,38 @@ public final class SessionHost implements Machine {
         }
     }
 
-    private void take(Turn turn, Session session, MachineInput input) {
+    /** False if the input was one of too many that move no machine: nothing has changed then. */
+    private boolean take(Turn turn, Session session, MachineInput input) {
         Surroundings surroundings = turn.surroundings.of(node, session);
+        long draws = session.draws;
         TakenStep step = session.isCompared
                 ? turn.referee.step(session.machine, input, surroundings)
                 : turn.stepper.step(session.machine, input, surroundings);
+        int idleBytes = sessions.idle.cost(step);
+        if (idleBytes > 0) {
+            if (!turn.answers.areEarlier() && !turn.isForSeveral && sessions.idle.refuses(session, step, idleBytes)) {
+                step.takeBack();
+                session.draws = draws;
+                session.window.shrinkTo(turn.windowBefore);
+                observer.refused(SessionRefusal.TOO_MANY_IDLE, session.key);
+                return false;
+            }
+            sessions.idle.add(session, idleBytes);
+        }
         List<MachineEffect> effects = step.effects();
         for (int i = 0; i < effects.size(); i++) {
             if (effects.get(i) instanceof MachineEffect.Append append
                     && append.body().encodedBytes() > Block.BODY_BYTES_MAX) {
                 observer.refused(SessionRefusal.BLOCK_TOO_LARGE, append.block().name() + " of " + session.key);
                 step.takeBack();
-                return;
+                return true;
             }
         }
         for (int i = 0; i < effects.size(); i++) {
             carryOut(turn, session, effects.get(i));
         }
         session.observer.stepped(step);
+        return true;
     }
 
     private void carryOut(Turn turn, Session session, MachineEffect effect) {

@@ -12,6 +12,7 @@ package io.omerta.protocol.session;
  * @param finishedMax ended sessions that are remembered, so that nothing begins them again; the oldest is forgotten
  * @param messageBytesMax largest envelope; with what is known outside, it must fit into a journal entry
  * @param segmentBytesMax largest part of the own chain that is given to a machine; a longer one is referred to, at 0 any
+ * @param idleBytesMax of messages that have moved no machine of the sessions under way, see {@link IdleMessages}; 0 for no bound
  */
 public record SessionLimits(
         int sessionsMax,
@@ -20,18 +21,52 @@ public record SessionLimits(
         int pendingMax,
         int finishedMax,
         int messageBytesMax,
-        int segmentBytesMax) {
+        int segmentBytesMax,
+        long idleBytesMax) {
     /** 256 sessions under way, 16 by one peer, 256 pending, 4,096 ended; 512 and 256 KiB. */
     public static final SessionLimits DEFAULT = new SessionLimits(256, true, 16, 256, 4096, 512 << 10, 256 << 10);
+
+    /** Without a bound on messages that move no machine. */
+    public SessionLimits(
+            int sessionsMax,
+            boolean openingsGiveWay,
+            int perPeerMax,
+            int pendingMax,
+            int finishedMax,
+            int messageBytesMax,
+            int segmentBytesMax) {
+        this(sessionsMax, openingsGiveWay, perPeerMax, pendingMax, finishedMax, messageBytesMax, segmentBytesMax, 0);
+    }
+
+    /** The same with another bound on messages that move no machine. */
+    public SessionLimits withIdleBytes(long bytesMax) {
+        return new SessionLimits(
+                sessionsMax,
+                openingsGiveWay,
+                perPeerMax,
+                pendingMax,
+                finishedMax,
+                messageBytesMax,
+                segmentBytesMax,
+                bytesMax);
+    }
 
     /** The same with another rule for a node that has as many sessions as it may. */
     public SessionLimits withOpeningsGivingWay(boolean whether) {
         return new SessionLimits(
-                sessionsMax, whether, perPeerMax, pendingMax, finishedMax, messageBytesMax, segmentBytesMax);
+                sessionsMax,
+                whether,
+                perPeerMax,
+                pendingMax,
+                finishedMax,
+                messageBytesMax,
+                segmentBytesMax,
+                idleBytesMax);
     }
 
     /** The same for a node whose peers know all chains: its messages refer to its own, and carry none of it. */
     public SessionLimits referring() {
-        return new SessionLimits(sessionsMax, openingsGiveWay, perPeerMax, pendingMax, finishedMax, messageBytesMax, 0);
+        return new SessionLimits(
+                sessionsMax, openingsGiveWay, perPeerMax, pendingMax, finishedMax, messageBytesMax, 0, idleBytesMax);
     }
 }

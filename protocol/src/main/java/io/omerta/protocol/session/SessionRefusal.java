@@ -25,7 +25,9 @@ public enum SessionRefusal {
     /** A machine asked for a block that is too large; the step was undone. */
     BLOCK_TOO_LARGE("block too large"),
     /** A message could not be sent: its peer cannot be reached, or it is too large. */
-    UNSENDABLE("message cannot be sent");
+    UNSENDABLE("message cannot be sent"),
+    /** It moves no machine, like too many before it. */
+    TOO_MANY_IDLE("too many messages that move nothing");
 
     private final String label;
 

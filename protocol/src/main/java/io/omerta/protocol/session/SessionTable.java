@@ -29,11 +29,13 @@ final class SessionTable {
     private final Slots<PeerId> openers = new Slots<>();
 
     final LockRoom lockRoom = new LockRoom();
+    final IdleMessages idle;
 
     private long filed;
 
     SessionTable(SessionLimits limits) {
         this.limits = limits;
+        this.idle = new IdleMessages(limits.idleBytesMax());
     }
 
     /** The machine of a role in a session, begun or pending, or null. */
@@ -201,6 +203,7 @@ final class SessionTable {
 
     private void add(Session session) {
         session.filedAs = filed++;
+        idle.count(session, 1);
         sessions.add(hash(session.part, session.id), session);
         byNumber.add((int) session.number, session);
         if (session.isInLockRoom) {
@@ -222,6 +225,7 @@ final class SessionTable {
             if (!session.isFiledAsBegun) {
                 pending.remove(session);
             }
+            idle.count(session, -1);
             session.filedAs = -1;
             session.isFiledAsBegun = false;
         }

@@ -29,6 +29,12 @@ final class Turn {
     final NodeSurroundings surroundings = new NodeSurroundings(this);
     long nowNanos;
     Answers answers = Answers.UNKEPT;
+    /** Whether the input is a message for several machines of the node. */
+    boolean isForSeveral;
+
+    /** Size of the window of the machine that takes a message, before that. */
+    int windowBefore;
+
     private final List<Call> calls = new ArrayList<>(0);
     private int called;
 
@@ -62,6 +68,7 @@ final class Turn {
         called = 0;
         effects = 0;
         changing = false;
+        isForSeveral = false;
         touched.clear();
         ended.clear();
         appended.clear();

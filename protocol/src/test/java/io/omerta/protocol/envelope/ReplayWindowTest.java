@@ -102,4 +102,25 @@ class ReplayWindowTest {
             }
         }
     }
+
+    @Test
+    void aPairThatIsForgottenAtOnceLeavesTheWindowAsItWas() {
+        SplittableRandom random = new SplittableRandom(5);
+        ReplayWindow window = new ReplayWindow();
+        ReplayWindow without = new ReplayWindow();
+        for (int i = 0; i < 20_000; i++) {
+            PeerId sender = peer(random.nextInt(150));
+            int message = random.nextInt(3);
+            long sequence = random.nextInt(100);
+            int size = window.size();
+            Refusal refusal = window.add(sender, message, sequence);
+            assertEquals(without.refusal(sender, message, sequence), refusal);
+            if (window.size() > size && random.nextInt(10) > 0) {
+                window.shrinkTo(size);
+            } else {
+                without.add(sender, message, sequence);
+            }
+            assertEquals(without.size(), window.size());
+        }
+    }
 }

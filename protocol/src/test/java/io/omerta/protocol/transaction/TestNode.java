@@ -73,6 +73,9 @@ final class TestNode {
     /** Whether its machines count in invariants. */
     boolean honest = true;
 
+    /** From the next start on. */
+    SessionLimits limits = SessionLimits.DEFAULT;
+
     /** The chain before the first input. */
     Chain chain;
 
@@ -129,7 +132,7 @@ final class TestNode {
                         knowledge,
                         trust,
                         natives(transactions),
-                        SessionLimits.DEFAULT),
+                        limits),
                 new Observer());
         host.on(harness.network.nowNanos(), new Input.Start(journal), new HostEffects());
     }
