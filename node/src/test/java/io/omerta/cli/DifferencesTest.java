@@ -38,10 +38,10 @@ class DifferencesTest {
 
     /** Limits of live peers. */
     private static PeerLimits live(NodeConfig config) throws ReflectiveOperationException {
-        Method limits =
-                Class.forName("io.omerta.node.service.NodeSettings").getDeclaredMethod("ofPeer", NodeConfig.class);
+        Method limits = Class.forName("io.omerta.node.service.NodeSettings")
+                .getDeclaredMethod("ofPeer", NodeConfig.class, boolean.class);
         limits.setAccessible(true);
-        return (PeerLimits) limits.invoke(null, config);
+        return (PeerLimits) limits.invoke(null, config, true);
     }
 
     private static String ids(List<TransactionSpec> transactions) {
@@ -99,15 +99,22 @@ class DifferencesTest {
                         + " |");
         rows.put(
                 "heads of others that a chain records in an hour",
-                simulated.headsPerHour() + " | " + usual.headsPerHour() + " |");
+                simulated.headsPerHour() + " | " + live(config).headsPerHour() + " |");
         rows.put(
                 "after a start, nothing is signed before neighbours have been heard for",
                 "0 s | " + seconds(config.get(ConfigKey.LISTENING_MILLIS)) + " |");
         rows.put(
                 "neighbours are given new blocks before they hear of the head",
                 (simulated.givesBlocks() ? "yes" : "no") + " | " + (live(config).givesBlocks() ? "yes" : "no") + " |");
+        rows.put(
+                "messages that move no machine are bounded",
+                (simulated.sessions().idleBytesMax() > 0 ? "yes" : "no") + " | "
+                        + (live(config).sessions().idleBytesMax() > 0 ? "yes" : "no") + " |");
+        rows.put(
+                "items of gossip about chains that are kept",
+                simulated.gossip().itemsMax() + " | " + live(config).gossip().itemsMax() + " |");
         assertEquals(rows, table());
-        assertEquals(usual.sessions(), simulated.sessions());
+        assertEquals(live(config).sessions().withIdleBytes(0), simulated.sessions());
         assertEquals(usual.gossip(), simulated.gossip());
     }
 

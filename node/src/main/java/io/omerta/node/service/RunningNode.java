@@ -217,7 +217,7 @@ public final class RunningNode implements AutoCloseable {
                 inProtocol,
                 folder.chainOf(inProtocol),
                 terms,
-                NodeSettings.ofPeer(config),
+                NodeSettings.ofPeer(config, terms.metered() != null),
                 Introductions.of(identity.peerId(), terms, folder.introduced()),
                 config.get(ConfigKey.MACHINES_PRICE));
     }

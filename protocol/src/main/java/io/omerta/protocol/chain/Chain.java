@@ -133,8 +133,21 @@ public final class Chain {
             throw new IllegalArgumentException("the block at height "
                     + finality.block().height() + " of the finality checkpoint is not in this chain");
         }
+        return from(finality.block().height());
+    }
+
+    /**
+     * This chain without the blocks before one.
+     *
+     * @throws IllegalArgumentException if there is none at that height
+     */
+    public Chain from(long fromHeight) {
+        if (linkAt(fromHeight) == null) {
+            throw new IllegalArgumentException(
+                    "the chain has blocks " + firstHeight + " to " + height() + ", but not " + fromHeight);
+        }
         ArrayDeque<Chain> kept = new ArrayDeque<>();
-        for (Chain at = this; at != null && at.height() >= finality.block().height(); at = at.shorter) {
+        for (Chain at = this; at != null && at.height() >= fromHeight; at = at.shorter) {
             kept.push(at);
         }
         Chain first = kept.pop();

@@ -81,7 +81,7 @@ final class ChainExchange {
      * @param sources whom to ask, one after another; at least one
      */
     void fetch(PeerId owner, long toHeight, List<PeerId> sources, long nowMillis, Surroundings peer) {
-        Chain known = chains.chain(owner);
+        Chain known = chains.end(owner);
         Fetch running = fetches.get(owner);
         if (running != null) {
             running.toHeight = Math.max(running.toHeight, toHeight);
@@ -93,7 +93,7 @@ final class ChainExchange {
     }
 
     private void ask(PeerId owner, Fetch fetch, long nowMillis, Surroundings peer) {
-        Chain known = chains.chain(owner);
+        Chain known = chains.end(owner);
         fetch.fromHeight = known == null ? 0 : known.height() + 1;
         fetch.askedMillis = nowMillis;
         byte[] request = ChainRequest.CODEC.encode(new ChainRequest(owner, fetch.fromHeight));
@@ -124,7 +124,7 @@ final class ChainExchange {
         } else if (ChainRequest.CODEC.parse(payload) instanceof Parsed.Read<ChainRequest> read) {
             ChainRequest request = read.record();
             Chain own = peer.ownChain();
-            Chain chain = own.owner().equals(request.owner()) ? own : chains.chain(request.owner());
+            Chain chain = own.owner().equals(request.owner()) ? own : chains.end(request.owner());
             ChainPage page = page(request, chain);
             peer.send(from, Frame.Kind.CHAIN_PAGE, ChainPage.CODEC.encode(page));
         } else {
@@ -231,7 +231,7 @@ final class ChainExchange {
             peer.refused(PeerRefusal.MALFORMED, "new blocks");
             return;
         }
-        Chain known = chains.chain(from);
+        Chain known = chains.end(from);
         long next = known == null ? 0 : known.height() + 1;
         List<Block> blocks =
                 given.blocks().stream().filter(block -> block.height() >= next).toList();
@@ -249,7 +249,7 @@ final class ChainExchange {
     }
 
     private Anchor anchor(PeerId owner) {
-        Chain known = chains.chain(owner);
+        Chain known = chains.end(owner);
         return known == null
                 ? new Anchor.Genesis(owner)
                 : new Anchor.After(known.checkpoint(), known.head().timeMillis());

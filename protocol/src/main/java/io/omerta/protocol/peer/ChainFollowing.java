@@ -67,7 +67,7 @@ final class ChainFollowing {
     void grown(PeerId owner, long height, Surroundings peer) {
         if (neighbours.contains(owner)) {
             exchange.fetch(owner, height, List.of(owner), peer.nowMillis(), peer);
-        } else if (chains.chain(owner) != null) {
+        } else if (chains.end(owner) != null) {
             // What a session showed of the chain has to lead to the head that everybody is told of.
             exchange.fetch(owner, height, sources(owner), peer.nowMillis(), peer);
         }
@@ -82,7 +82,7 @@ final class ChainFollowing {
 
     /** Takes note of a chain that came with a session's message. */
     Sighting observe(VerifiedSegment segment, long nowMillis) {
-        if (chains.chain(segment.owner()) == null && segment.blocks().get(0).height() == 0) {
+        if (chains.end(segment.owner()) == null && segment.blocks().get(0).height() == 0) {
             chains.add(segment);
         }
         return views.observe(segment, nowMillis);
@@ -121,7 +121,7 @@ final class ChainFollowing {
     }
 
     private boolean isKnown(Checkpoint block) {
-        Chain chain = chains.chain(block.owner());
+        Chain chain = chains.end(block.owner());
         return chain != null && chain.contains(block);
     }
 
@@ -148,7 +148,7 @@ final class ChainFollowing {
     /** Asks for the chain that tells. */
     void investigate(Suspicion suspicion, Surroundings peer) {
         PeerId consumer = suspicion.one().consumer();
-        Chain known = chains.chain(consumer);
+        Chain known = chains.end(consumer);
         exchange.fetch(consumer, known == null ? 0 : known.height() + 1, sources(consumer), peer.nowMillis(), peer);
     }
 

@@ -157,7 +157,7 @@ public final class Peer implements Machine {
 
     /** The height up to which the chain of another is known, -1 if it is not. */
     public long knows(PeerId owner) {
-        Chain known = parts.chains.chain(owner);
+        Chain known = parts.chains.end(owner);
         return known == null ? -1 : known.height();
     }
 

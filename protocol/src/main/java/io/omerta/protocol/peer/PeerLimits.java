@@ -18,6 +18,8 @@ import io.omerta.protocol.session.SessionLimits;
  * @param chainBytesMax most bytes of one peer's chain
  * @param fetchesMax how many chains are asked for at once
  * @param givesBlocks whether neighbours are given new blocks before they are told of the head, see {@link GivenBlocks}
+ * @param chainsMemoryMax bytes that the chains of others may take together; then one that is too long loses its oldest blocks. With
+ *     0 it gets no new ones, and there is no bound on all
  */
 public record PeerLimits(
         SessionLimits sessions,
@@ -31,7 +33,8 @@ public record PeerLimits(
         int chainsMax,
         int chainBytesMax,
         int fetchesMax,
-        boolean givesBlocks) {
+        boolean givesBlocks,
+        long chainsMemoryMax) {
     /**
      * What suits a node: keepalives every 15 s, a comparison each minute, a head at most once an hour and 64 in all; 4,096
      * peers, and the chains of 64 of them of up to 4 MiB each.
@@ -87,7 +90,8 @@ public record PeerLimits(
                 chainsMax,
                 chainBytesMax,
                 fetchesMax,
-                false);
+                false,
+                0);
     }
 
     /** The same for a peer whose disk may be lost: it gives its neighbours new blocks before it tells them of the head. */
@@ -104,7 +108,8 @@ public record PeerLimits(
                 chainsMax,
                 chainBytesMax,
                 fetchesMax,
-                true);
+                true,
+                chainsMemoryMax);
     }
 
     /** The same with other bounds of its sessions. */
@@ -121,6 +126,7 @@ public record PeerLimits(
                 chainsMax,
                 chainBytesMax,
                 fetchesMax,
-                givesBlocks);
+                givesBlocks,
+                chainsMemoryMax);
     }
 }

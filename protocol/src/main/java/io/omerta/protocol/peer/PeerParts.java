@@ -81,7 +81,7 @@ final class PeerParts {
                 identity.verifier(),
                 identity.hasher().hash(DRAWS, ValueList.of(identity.secret())));
         this.views = new PeerViews(limits.peersMax(), identity.hasher(), identity.verifier());
-        this.chains = new KnownChains(limits.chainsMax(), limits.chainBytesMax());
+        this.chains = new KnownChains(limits.chainsMax(), limits.chainBytesMax(), limits.chainsMemoryMax());
         TransactionSpec escrow = ShippedTransactions.ESCROW_LOCK.among(setup.transactions());
         TransactionSpec settlement = ShippedTransactions.SETTLEMENT.among(setup.transactions());
         this.incomes = new SettledIncomes(escrow, settlement, identity.hasher(), identity.verifier());

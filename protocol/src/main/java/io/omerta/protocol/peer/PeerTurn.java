@@ -123,8 +123,9 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
 
     @Override
     public void extended(PeerId owner, long nowMillis) {
-        Chain chain = peer.chains.chain(owner);
-        if (chain != null) {
+        Chain chain = peer.chains.end(owner);
+        // Without grants nobody has money of version 1, and what a chain says of it would only be kept for ever.
+        if (chain != null && (peer.money == null || !peer.setup.grantsMicros().isEmpty())) {
             peer.incomes.observe(chain);
         }
         waiting.add(
