@@ -3,7 +3,7 @@
  * what a consumer has.
  *
  * <p>Imports {@code node.machine}, {@code node.compute}, {@code node.egress}, {@code node.tunnel}, {@code node.peer}, {@code
- * protocol} and Bouncy Castle for the SSH key.
+ * node.share}, {@code protocol} and Bouncy Castle for the SSH key.
  */
 @NullMarked
 package io.omerta.node.rent;
