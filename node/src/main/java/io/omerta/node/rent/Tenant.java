@@ -55,6 +55,7 @@ public final class Tenant implements AutoCloseable {
     private final ImageStore images;
     private final Path folder;
     private final SshKey key;
+    private final Bills bills;
     private final Map<String, PrivateNetwork> networks = new HashMap<>();
     private final Map<Hash, Tenancy> tenancies = new ConcurrentHashMap<>();
     private final Map<Hash, Rented> known = new ConcurrentHashMap<>();
@@ -83,12 +84,14 @@ public final class Tenant implements AutoCloseable {
         this.ports = ports;
         this.images = images;
         this.folder = Files.createDirectories(folder);
+        this.bills = new Bills(folder, ports.payment());
         this.key = SshKey.in(folder.resolve("ssh"));
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file :
                     files.filter(each -> each.toString().endsWith(".json")).toList()) {
                 Rented rented = Rented.read(file);
                 known.put(rented.session(), rented);
+                bills.read(rented.session());
                 Payment.Stage stage = standing(rented).stage();
                 // Of an old session the journal may say nothing any more.
                 boolean isGone = stage == Payment.Stage.LOCKING && isOld(rented, System.currentTimeMillis());
@@ -253,6 +256,11 @@ public final class Tenant implements AutoCloseable {
             tenancy.close();
         }
         known.remove(rented.session());
+        delete(rented);
+    }
+
+    private void delete(Rented rented) throws IOException {
+        bills.forget(rented.session());
         Files.deleteIfExists(Rented.file(folder, rented.session()));
     }
 
@@ -283,7 +291,7 @@ public final class Tenant implements AutoCloseable {
     }
 
     public Payment.Standing standing(Rented rented) {
-        return ports.payment().standing(rented.session());
+        return bills.standing(rented.session());
     }
 
     /**
@@ -378,6 +386,8 @@ public final class Tenant implements AutoCloseable {
             if (isOld(rented, nowMillis) && (rented.network().isEmpty() || !remembered.test(rented.network()))) {
                 known.remove(rented.session());
                 deleteQuietly(rented);
+            } else {
+                bills.keep(rented.session());
             }
         }
     }
@@ -389,7 +399,7 @@ public final class Tenant implements AutoCloseable {
 
     private void deleteQuietly(Rented rented) {
         try {
-            Files.deleteIfExists(Rented.file(folder, rented.session()));
+            delete(rented);
         } catch (IOException e) {
             // It is only listed again after the next start.
         }

@@ -21,18 +21,53 @@ class JobFleetTest {
     private static final Hash SESSION = Hash.of(new byte[Hash.BYTES]);
     private static final MachineSize SIZE = new MachineSize(1, 256L << 20);
 
-    /** Every session is over, and has cost 7 micro-credits. */
-    private static final class Paid implements Payment {
+    private static final Payment.Standing PAID = new Payment.Standing(Payment.Stage.OVER, "it has halted", 7);
+    private static final Payment.Standing UNKNOWN = new Payment.Standing(Payment.Stage.LOCKING, "", 0);
+
+    /** Every session stands alike. */
+    private record Alike(Payment.Standing all) implements Payment {
         @Override
         public void begin(Purchase purchase) {}
 
         @Override
         public Standing standing(Hash session) {
-            return new Standing(Stage.OVER, "", 7);
+            return all;
         }
 
         @Override
         public void end(Hash session) {}
+    }
+
+    private static Tenant tenant(Path folder, Tunnels tunnels, Payment.Standing all) throws IOException {
+        return new Tenant(
+                new Tenant.Ports(
+                        PEER,
+                        new Alike(all),
+                        (peer, question, patience) -> new CompletableFuture<>(),
+                        List::of,
+                        tunnels,
+                        name -> List.of()),
+                new ImageStore(folder.resolve("images")),
+                folder);
+    }
+
+    @Test
+    void aBillOutlastsItsSessionInTheJournalAndATornOneIsNone(@TempDir Path folder) throws IOException {
+        Rented rented =
+                new Rented(SESSION, PEER, "small", SIZE, 1, 3_600, List.of(), "", 0, System.currentTimeMillis(), "");
+        rented.write(folder);
+        try (Tunnels tunnels = new Tunnels((to, message) -> {})) {
+            try (Tenant first = tenant(folder, tunnels, PAID)) {
+                first.look();
+            }
+            try (Tenant second = tenant(folder, tunnels, UNKNOWN)) {
+                assertEquals(PAID, second.standing(rented));
+            }
+            Files.writeString(folder.resolve(SESSION.toHex() + ".bill"), "{\"paid_micros\":1");
+            try (Tenant third = tenant(folder, tunnels, UNKNOWN)) {
+                assertEquals(UNKNOWN, third.standing(rented));
+            }
+        }
     }
 
     @Test
@@ -40,16 +75,7 @@ class JobFleetTest {
         long twoDaysAgo = System.currentTimeMillis() - 2 * 86_400_000;
         new Rented(SESSION, PEER, "small", SIZE, 1, 3_600, List.of("none"), "abc", 0, twoDaysAgo, "").write(folder);
         try (Tunnels tunnels = new Tunnels((to, message) -> {});
-                Tenant tenant = new Tenant(
-                        new Tenant.Ports(
-                                PEER,
-                                new Paid(),
-                                (peer, question, patience) -> new CompletableFuture<>(),
-                                List::of,
-                                tunnels,
-                                name -> List.of()),
-                        new ImageStore(folder.resolve("images")),
-                        folder)) {
+                Tenant tenant = tenant(folder, tunnels, PAID)) {
             JobFleet fleet = new JobFleet(
                     tenant, folder.resolve("socket"), new Wish(List.of(), "small", SIZE, 3_600, 1, List.of(), "abc"));
             tenant.remember("abc"::equals);
@@ -59,6 +85,7 @@ class JobFleetTest {
             tenant.remember(network -> false);
             tenant.look();
             assertFalse(Files.exists(Rented.file(folder, SESSION)));
+            assertFalse(Files.exists(folder.resolve(SESSION.toHex() + ".bill")));
         }
     }
 }
