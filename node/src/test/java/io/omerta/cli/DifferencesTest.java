@@ -113,6 +113,10 @@ class DifferencesTest {
         rows.put(
                 "items of gossip about chains that are kept",
                 simulated.gossip().itemsMax() + " | " + live(config).gossip().itemsMax() + " |");
+        rows.put(
+                "bytes of proofs that a journal takes in a day; 0 is all",
+                simulated.gossip().proofBytesPerDay() + " | "
+                        + live(config).gossip().proofBytesPerDay() + " |");
         assertEquals(rows, table());
         assertEquals(live(config).sessions().withIdleBytes(0), simulated.sessions());
         assertEquals(usual.gossip(), simulated.gossip());

@@ -6,7 +6,6 @@ import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.mesh.MeshSettings;
 import io.omerta.node.relay.RelayLimits;
 import io.omerta.node.udp.UdpSettings;
-import io.omerta.protocol.gossip.GossipParameters;
 import io.omerta.protocol.peer.PeerLimits;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ final class NodeSettings {
 
     private static final long GOSSIP_BYTES_MAX = 32 << 20;
     private static final int GOSSIP_ITEMS_MAX = 20_000;
+    private static final long PROOF_BYTES_PER_DAY = 512 << 10;
     private static final long IDLE_BYTES_MAX = 4 << 20;
 
     /** Each record of a head is a block for ever, and only sessions of version 1 draw witnesses from them. */
@@ -31,19 +31,9 @@ final class NodeSettings {
     /** @param isMetered whether the sessions that begin are of version 2 */
     static PeerLimits ofPeer(NodeConfig config, boolean isMetered) {
         PeerLimits usual = PeerLimits.DEFAULT;
-        GossipParameters gossip = usual.gossip();
         return new PeerLimits(
                 usual.sessions().withIdleBytes(IDLE_BYTES_MAX),
-                new GossipParameters(
-                        gossip.fanout(),
-                        gossip.urgentFanout(),
-                        gossip.itemsPerKeepalive(),
-                        GOSSIP_ITEMS_MAX,
-                        GOSSIP_BYTES_MAX,
-                        gossip.queueMax(),
-                        gossip.seenMax(),
-                        gossip.ratePerSecond(),
-                        gossip.burst()),
+                usual.gossip().keeping(GOSSIP_ITEMS_MAX, GOSSIP_BYTES_MAX, PROOF_BYTES_PER_DAY),
                 config.get(ConfigKey.KEEPALIVE_MILLIS),
                 config.get(ConfigKey.COMPARISON_MILLIS),
                 config.get(ConfigKey.REQUEST_MILLIS),

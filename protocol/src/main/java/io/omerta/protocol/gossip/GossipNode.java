@@ -36,6 +36,8 @@ public final class GossipNode {
     /** What a message that no honest neighbour sends costs it, in messages. */
     static final int HOSTILITY_TOKENS = 50;
 
+    private static final long DAY_MILLIS = 86_400_000;
+
     /** Bytes of a message that cost as much as one message. */
     private static final int BYTES_PER_TOKEN = 1 << 14;
 
@@ -59,6 +61,11 @@ public final class GossipNode {
     private final TreeMap<PeerId, TokenBucket> neighbours = new TreeMap<>();
     private long arrivals;
     private long changes;
+
+    /** What the journal has got of proofs on the day of the last one. */
+    private long proofBytes;
+
+    private long proofDay;
 
     /**
      * @param self this peer
@@ -301,10 +308,23 @@ public final class GossipNode {
                 expiryMillis(claim, arrival),
                 arrivals++);
         if (!arrival.journaled()
-                && (arrival.source().equals(self) || item.type().isUrgent())) {
+                && (item.type().isUrgent()
+                        ? journalTakes(held, nowMillis)
+                        : arrival.source().equals(self))) {
             effects.append(JournalEntry.CODEC.encode(new JournalEntry(arrival.receivedMillis(), item)));
         }
         keep(held, arrival.source(), nowMillis, effects);
+    }
+
+    private boolean journalTakes(Held proof, long nowMillis) {
+        long today = Math.floorDiv(nowMillis, DAY_MILLIS);
+        proofBytes = today == proofDay ? proofBytes : 0;
+        proofDay = today;
+        if (parameters.proofBytesPerDay() > 0 && proofBytes + proof.bytes() > parameters.proofBytesPerDay()) {
+            return false;
+        }
+        proofBytes += proof.bytes();
+        return true;
     }
 
     private void keepBetter(

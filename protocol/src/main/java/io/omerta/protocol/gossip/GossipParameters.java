@@ -12,6 +12,8 @@ package io.omerta.protocol.gossip;
  * @param seenMax how many items to remember that are not kept
  * @param ratePerSecond how many messages and new items a neighbour may send in the long run
  * @param burst how many it may send at once
+ * @param proofBytesPerDay how much of proofs is written to the journal in a day, 0 for all. Anybody can make any number against names
+ *     of its own; the others are kept in memory, and come back from neighbours after a restart
  */
 public record GossipParameters(
         int fanout,
@@ -22,7 +24,8 @@ public record GossipParameters(
         int queueMax,
         int seenMax,
         int ratePerSecond,
-        int burst) {
+        int burst,
+        long proofBytesPerDay) {
     /** Most items that one keepalive may bring. */
     public static final int ITEMS_PER_KEEPALIVE_MAX = 5;
 
@@ -50,10 +53,48 @@ public record GossipParameters(
         }
     }
 
+    /** With all proofs in the journal. */
+    public GossipParameters(
+            int fanout,
+            int urgentFanout,
+            int itemsPerKeepalive,
+            int itemsMax,
+            long bytesMax,
+            int queueMax,
+            int seenMax,
+            int ratePerSecond,
+            int burst) {
+        this(fanout, urgentFanout, itemsPerKeepalive, itemsMax, bytesMax, queueMax, seenMax, ratePerSecond, burst, 0);
+    }
+
+    /** The same with other bounds on what is kept, in memory and in the journal. */
+    public GossipParameters keeping(int items, long bytes, long proofBytesADay) {
+        return new GossipParameters(
+                fanout,
+                urgentFanout,
+                itemsPerKeepalive,
+                items,
+                bytes,
+                queueMax,
+                seenMax,
+                ratePerSecond,
+                burst,
+                proofBytesADay);
+    }
+
     /** The same with other numbers of neighbours to push to. */
     public GossipParameters withFanout(int ordinary, int urgent) {
         return new GossipParameters(
-                ordinary, urgent, itemsPerKeepalive, itemsMax, bytesMax, queueMax, seenMax, ratePerSecond, burst);
+                ordinary,
+                urgent,
+                itemsPerKeepalive,
+                itemsMax,
+                bytesMax,
+                queueMax,
+                seenMax,
+                ratePerSecond,
+                burst,
+                proofBytesPerDay);
     }
 
     int fanout(ItemType type) {

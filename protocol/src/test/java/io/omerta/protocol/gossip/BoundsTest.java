@@ -21,6 +21,42 @@ class BoundsTest {
         swarm.give(0, new GossipInput.Received(sender, keepalive));
     }
 
+    private static long journalBytes(Swarm swarm) {
+        return swarm.recorders.get(0).journal.stream()
+                .mapToLong(entry -> entry.length)
+                .sum();
+    }
+
+    private Swarm afterForksOfFreeNames(long proofBytesPerDay) {
+        Swarm swarm = new Swarm(facts, 2, SMALL.keeping(ITEMS_MAX, 8L << 20, proofBytesPerDay), 1).mesh();
+        for (int name = 1_000; name < 1_300; name++) {
+            fork(swarm, name);
+        }
+        return swarm;
+    }
+
+    private void fork(Swarm swarm, int name) {
+        receive(swarm, 1, ItemRules.head(facts.header(name, 5, 1)));
+        receive(swarm, 1, ItemRules.head(facts.header(name, 5, 2)));
+    }
+
+    @Test
+    void proofsAgainstFreeNamesAreKeptButDoNotFillTheJournal() {
+        assertTrue(journalBytes(afterForksOfFreeNames(0)) > 100_000, "the control");
+
+        Swarm swarm = afterForksOfFreeNames(10_000);
+
+        long bytes = journalBytes(swarm);
+        assertTrue(bytes > 9_000 && bytes < 12_000, bytes + " bytes");
+        assertTrue(swarm.nodes.get(0).isAccused(facts.peer(1_299)));
+        swarm.publish(0, facts.fact(1));
+        long withOwn = journalBytes(swarm);
+        assertTrue(withOwn > bytes, "what it publishes itself is written");
+        swarm.nowMillis += 86_400_000;
+        fork(swarm, 1_300);
+        assertTrue(journalBytes(swarm) > withOwn, "the next day has room again");
+    }
+
     @Test
     void hundredThousandItemsOfOneNeighbourDisplaceNothingOfOthers() {
         Swarm swarm = new Swarm(facts, 3, SMALL, 1).mesh();
