@@ -171,6 +171,16 @@ class LauncherTest {
     }
 
     @Test
+    void anOptionOfOurCollectorDoesNotReplaceIt() throws Exception {
+        ProcessBuilder builder = new ProcessBuilder(home.resolve("omerta").toString(), "run", "scenario.yaml");
+        builder.environment().put("OMERTA_JAVA_OPTS", "-XX:+UseCompressedOops -XX:ParallelGCThreads=1");
+
+        String options = await(builder.start()).out();
+
+        assertTrue(options.contains("-XX:+UseParallelGC"), options);
+    }
+
+    @Test
     void aJavaHomeThatIsTooOldIsPassedOver() throws Exception {
         Path old = Files.createDirectories(folder.resolve("jdk 11/bin")).getParent();
         Files.writeString(old.resolve("release"), "JAVA_VERSION=\"11.0.2\"\n");
