@@ -1,6 +1,7 @@
 package io.omerta.sim.network.fault;
 
 import io.omerta.sim.network.fault.Fault.PartitionShape;
+import java.util.stream.IntStream;
 
 /** A partition whose groups are known nodes; says which paths it blocks. */
 final class ActivePartition {
@@ -20,8 +21,9 @@ final class ActivePartition {
         this.groupOf = groupOf;
     }
 
-    boolean holds(int node) {
-        return groupOf[node] != NO_GROUP;
+    /** Those that are in a group. */
+    IntStream nodes() {
+        return IntStream.range(0, groupOf.length).filter(node -> groupOf[node] != NO_GROUP);
     }
 
     boolean blocks(int from, int to) {

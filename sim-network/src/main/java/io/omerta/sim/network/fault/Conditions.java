@@ -1,7 +1,6 @@
 package io.omerta.sim.network.fault;
 
 import io.omerta.sim.random.RandomStream;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
@@ -16,19 +15,30 @@ public final class Conditions {
     /** Their sum: while it is 0, no message has to look its nodes up. */
     private long troublesOfAll;
 
-    private final List<ActivePartition> partitions = new ArrayList<>();
-    private final List<Spell> spells = new ArrayList<>();
+    private final ByNode<ActivePartition> partitions;
+    private final ByNode<Spell> spells;
+    private long spellsBegun;
 
     public Conditions(int nodes) {
         troubles = new int[nodes];
+        partitions = new ByNode<>(nodes);
+        spells = new ByNode<>(nodes);
     }
 
-    /** A fault while it lasts: the nodes it touches, and what it remembers of each. */
-    private record Spell(NodeFault fault, BitSet nodes, BitSet memory) {
+    /**
+     * A fault while it lasts: the nodes it touches, and what it remembers of each.
+     *
+     * @param number how many began before it
+     */
+    private record Spell(long number, NodeFault fault, BitSet nodes, BitSet memory) {
         /** By identity: two faults of equal value may be active at once. */
         @SuppressWarnings("ReferenceEquality")
         boolean wasBegunWith(BitSet other) {
             return nodes == other;
+        }
+
+        void strike(int node, RandomStream stream, Fate fate) {
+            fault.strike(node, memory, stream, fate);
         }
     }
 
@@ -115,18 +125,25 @@ public final class Conditions {
         fate.duplicated = false;
         fate.extraDelayNanos = 0;
         fate.copyExtraDelayNanos = 0;
-        for (Spell spell : spells) {
-            if (spell.nodes.get(from)) {
-                spell.fault.strike(from, spell.memory, stream, fate);
-            } else if (spell.nodes.get(to)) {
-                spell.fault.strike(to, spell.memory, stream, fate);
+        // In the order in which they began, and one that touches both ends at the sender alone.
+        List<Spell> ofRecipient = spells.of(to);
+        int next = 0;
+        for (Spell spell : spells.of(from)) {
+            for (; next < ofRecipient.size() && ofRecipient.get(next).number <= spell.number; next++) {
+                if (ofRecipient.get(next).number < spell.number) {
+                    ofRecipient.get(next).strike(to, stream, fate);
+                }
             }
+            spell.strike(from, stream, fate);
+        }
+        for (; next < ofRecipient.size(); next++) {
+            ofRecipient.get(next).strike(to, stream, fate);
         }
     }
 
     /** Whether a partition stands between two nodes, in this direction. */
     public boolean blocked(int from, int to) {
-        for (ActivePartition partition : partitions) {
+        for (ActivePartition partition : partitions.of(from)) {
             if (partition.blocks(from, to)) {
                 return true;
             }
@@ -136,19 +153,18 @@ public final class Conditions {
 
     /** Whether every message from one node to the other is stopped, lost or damaged. */
     public boolean stopsAll(int from, int to) {
-        for (Spell spell : spells) {
-            if ((spell.nodes.get(from) || spell.nodes.get(to)) && spell.fault.stopsAll()) {
-                return true;
-            }
-        }
-        return blocked(from, to);
+        return stopsAll(from) || stopsAll(to) || blocked(from, to);
+    }
+
+    private boolean stopsAll(int node) {
+        return spells.of(node).stream().anyMatch(spell -> spell.fault.stopsAll());
     }
 
     /** Time that a node takes before each send, nanoseconds. */
     public long processingDelayNanos(int node) {
         long delay = 0;
-        for (Spell spell : spells) {
-            delay += spell.nodes.get(node) ? spell.fault.processingDelayNanos() : 0;
+        for (Spell spell : spells.of(node)) {
+            delay += spell.fault.processingDelayNanos();
         }
         return delay;
     }
@@ -156,8 +172,8 @@ public final class Conditions {
     /** Fraction of their rate at which a node's links run; exactly 1 if nothing slows them. */
     public double rateFactor(int node) {
         double factor = 1;
-        for (Spell spell : spells) {
-            factor *= spell.nodes.get(node) ? spell.fault.rateFactor() : 1;
+        for (Spell spell : spells.of(node)) {
+            factor *= spell.fault.rateFactor();
         }
         return factor;
     }
@@ -165,8 +181,8 @@ public final class Conditions {
     /** What a node's clock shows when it is {@code now}, nanoseconds; never negative. */
     public long clockNanos(int node, long now) {
         double error = 0;
-        for (Spell spell : spells) {
-            error += spell.nodes.get(node) ? spell.fault.clockErrorNanos(now) : 0;
+        for (Spell spell : spells.of(node)) {
+            error += spell.fault.clockErrorNanos(now);
         }
         return Math.max(0, now + Math.round(error));
     }
@@ -174,40 +190,37 @@ public final class Conditions {
     /** What a node's clock gains in each unit of time: 0 for a good one. */
     public double clockDrift(int node) {
         double drift = 0;
-        for (Spell spell : spells) {
-            drift += spell.nodes.get(node) ? spell.fault.clockDrift() : 0;
+        for (Spell spell : spells.of(node)) {
+            drift += spell.fault.clockDrift();
         }
         return drift;
     }
 
     void begin(ActivePartition partition) {
-        partitions.add(partition);
-        for (int node = 0; node < troubles.length; node++) {
-            if (partition.holds(node)) {
-                trouble(node);
-            }
-        }
+        partitions.begin(partition, partition.nodes());
+        partition.nodes().forEach(this::trouble);
     }
 
     void end(ActivePartition partition) {
-        partitions.remove(partition);
-        for (int node = 0; node < troubles.length; node++) {
-            if (partition.holds(node)) {
-                relieve(node);
-            }
-        }
+        partitions.end(partition, partition.nodes());
+        partition.nodes().forEach(this::relieve);
     }
 
     void begin(NodeFault fault, BitSet nodes) {
-        spells.add(new Spell(fault, nodes, new BitSet()));
+        spells.begin(new Spell(spellsBegun++, fault, nodes, new BitSet()), nodes.stream());
         nodes.stream().forEach(this::trouble);
     }
 
     /** Ends the fault that was begun with the very same set of nodes. */
     void end(BitSet nodes) {
-        if (!spells.removeIf(spell -> spell.wasBegunWith(nodes))) {
-            throw new IllegalStateException("a fault ends that never began");
+        if (nodes.isEmpty()) {
+            return;
         }
+        Spell ended = spells.of(nodes.nextSetBit(0)).stream()
+                .filter(spell -> spell.wasBegunWith(nodes))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("a fault ends that never began"));
+        spells.end(ended, nodes.stream());
         nodes.stream().forEach(this::relieve);
     }
 }
