@@ -7,6 +7,10 @@ final class BlockTree {
     private int[] parents = new int[1024];
     private int[] heights = new int[1024];
     private int[] miners = new int[1024];
+
+    /** An ancestor of each, so far back that any is found in logarithmic time (Myers, 1983). */
+    private int[] jumps = new int[1024];
+
     private int size = 1;
 
     BlockTree() {
@@ -18,10 +22,13 @@ final class BlockTree {
             parents = Arrays.copyOf(parents, 2 * size);
             heights = Arrays.copyOf(heights, 2 * size);
             miners = Arrays.copyOf(miners, 2 * size);
+            jumps = Arrays.copyOf(jumps, 2 * size);
         }
         parents[size] = parent;
         heights[size] = heights[parent] + 1;
         miners[size] = miner;
+        int jump = jumps[parent];
+        jumps[size] = heights[parent] - heights[jump] == heights[jump] - heights[jumps[jump]] ? jumps[jump] : parent;
         return size++;
     }
 
@@ -46,18 +53,15 @@ final class BlockTree {
     int ancestor(int block, int height) {
         int at = block;
         while (heights[at] > height) {
-            at = parents[at];
+            at = heights[jumps[at]] >= height ? jumps[at] : parents[at];
         }
         return at;
     }
 
     /** How many blocks of the first chain are not in the second. */
     int abandoned(int from, int to) {
-        int old = from;
+        int old = ancestor(from, heights[to]);
         int other = ancestor(to, heights[from]);
-        while (heights[old] > heights[other]) {
-            old = parents[old];
-        }
         while (old != other) {
             old = parents[old];
             other = parents[other];
