@@ -23,5 +23,5 @@ workload:
 expect:
   - {id: peers-trade, metric: payments.sold, over: every, at_least: 30}
   - {id: strangers-take-the-allowance-at-most, metric: payments.taken, over: every, at_most: 20}
-  - {id: what-was-earned-is-accepted, metric: payments.accepted, over: interval, at_least: 80}
+  - {id: what-was-earned-is-accepted, metric: payments.accepted, over: interval, at_least: 95}
 report: {lead: [payments.sold, payments.accepted, payments.taken]}

@@ -3,6 +3,8 @@ package io.omerta.sim.network.payment;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /** When each peer is awake; drawn before the run, so that whoever delays news knows it. */
@@ -15,6 +17,8 @@ final class AwakeTimes {
 
     private static final long[] STRETCHES = {HOUR / 2, HOUR, 2 * HOUR, 8 * HOUR, 16 * HOUR};
     private static final long[] GAPS = {60, HOUR, 5 * HOUR, 16 * HOUR};
+
+    private static final Comparator<Stretch> BY_END = Comparator.comparingLong(Stretch::until);
 
     /** From then until then. */
     record Stretch(long since, long until) {}
@@ -67,7 +71,7 @@ final class AwakeTimes {
 
     /** The first moment from a time on at which a peer is awake, and stays so for a while. */
     long up(int peer, long seconds, long lasting) {
-        for (Stretch stretch : stretches.get(peer)) {
+        for (Stretch stretch : after(peer, seconds)) {
             long latest = stretch.until() - Math.max(1, lasting);
             if (latest >= seconds && latest >= stretch.since()) {
                 return Math.max(seconds, stretch.since());
@@ -97,11 +101,16 @@ final class AwakeTimes {
 
     /** When a peer that is awake falls asleep. */
     long sleepsAt(int peer, long seconds) {
-        for (Stretch stretch : stretches.get(peer)) {
-            if (stretch.since() <= seconds && seconds < stretch.until()) {
-                return stretch.until();
-            }
-        }
-        return seconds;
+        List<Stretch> later = after(peer, seconds);
+        return later.isEmpty() || later.get(0).since() > seconds
+                ? seconds
+                : later.get(0).until();
+    }
+
+    /** The stretches of a peer that are not over at a time. */
+    private List<Stretch> after(int peer, long seconds) {
+        List<Stretch> all = stretches.get(peer);
+        int over = Collections.binarySearch(all, new Stretch(seconds, seconds), BY_END);
+        return all.subList(over < 0 ? -over - 1 : over + 1, all.size());
     }
 }

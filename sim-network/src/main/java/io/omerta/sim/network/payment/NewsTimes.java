@@ -56,6 +56,12 @@ final class NewsTimes {
         return told;
     }
 
+    /** The first moment from a time on at which a peer is awake, and has been for long enough to hear what it has slept through. */
+    long caughtUp(int peer, long seconds) {
+        long hearing = news.withinSeconds() + 1;
+        return awake.up(peer, seconds - hearing, hearing + 1) + hearing;
+    }
+
     private long[] times(long at, int first, int source) {
         long[] told = new long[peers];
         Arrays.fill(told, AwakeTimes.NEVER);

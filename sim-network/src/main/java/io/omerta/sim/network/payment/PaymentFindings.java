@@ -2,10 +2,7 @@ package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Word;
-import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
@@ -13,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** What providers were paid in the books of everybody else, and whether those contradict each other. */
 final class PaymentFindings {
@@ -53,17 +49,8 @@ final class PaymentFindings {
     void judge(PaymentPeer peer, Sale sale, long seconds) {
         if (sale.servedMicros() > 0) {
             judged++;
-            accepted += paid(peer, sale.lock(), seconds, AwakeTimes.DAY) >= sale.servedMicros() ? 1 : 0;
+            accepted += society.paidMicros(peer, sale.lock(), seconds, AwakeTimes.DAY) >= sale.servedMicros() ? 1 : 0;
         }
-    }
-
-    private long paid(PaymentPeer peer, MoneyLock lock, long seconds, long patience) {
-        Settled own = peer.books(seconds).own();
-        if (own.counts(lock.id()) && own.paidMicros(lock.id()) == own.capMicros(lock.id())) {
-            return own.paidMicros(lock.id());
-        }
-        Opinion opinion = society.ask(peer, lock, seconds, patience);
-        return opinion.settled().counts(lock.id()) ? opinion.settled().paidMicros(lock.id()) : 0;
     }
 
     void end(List<Sale> sales, long seconds) {
@@ -82,7 +69,7 @@ final class PaymentFindings {
             long least = micros;
             for (PaymentPeer peer : society.peers()) {
                 if (peer != sale.seller()) {
-                    least = Math.min(least, paid(peer, sale.lock(), seconds, 0));
+                    least = Math.min(least, society.paidMicros(peer, sale.lock(), seconds, 0));
                 }
             }
             unpaid += micros - least;
@@ -115,13 +102,10 @@ final class PaymentFindings {
             countingLocks += counting > 0 ? 1 : 0;
             disagreements += counting > 0 && counting < society.peers().size() ? 1 : 0;
             contradictions += paid > cap ? 1 : 0;
-            boolean isRival = isQuiet && quiet.merge(new Place(lock.account(), lock.before()), 1, Integer::sum) > 1;
+            boolean isRival = isQuiet && quiet.merge(Place.of(lock), 1, Integer::sum) > 1;
             contradictions += isRival ? 1 : 0;
         }
     }
-
-    /** What a lock follows: only one can count that follows the same. */
-    private record Place(PeerId account, @Nullable Hash before) {}
 
     /**
      * How near an attack came to its aim: money that is missing, and contradictions; else how much of what was served peers

@@ -20,7 +20,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -54,6 +53,9 @@ public final class PaymentsWorkload implements ReplicationModel {
     private final PaymentFindings findings;
     private final List<Statement> statements = new ArrayList<>();
     private final List<Sale> sales = new ArrayList<>();
+
+    /** The same by what their locks follow. */
+    private final Map<Place, List<Sale>> salesAt = new LinkedHashMap<>();
 
     /** Locks that their providers have seen. */
     private final Set<Hash> offered = new TreeSet<>();
@@ -183,6 +185,8 @@ public final class PaymentsWorkload implements ReplicationModel {
             if (lock.provider().equals(peer.id()) && offered.add(lock.id())) {
                 Sale sale = new Sale(lock, peer, spec, society, new ProviderSurroundings(sales.size()), now);
                 sales.add(sale);
+                salesAt.computeIfAbsent(Place.of(lock), first -> new ArrayList<>(1))
+                        .add(sale);
                 sale.begin(now);
             }
             contest(peer, lock, now);
@@ -191,12 +195,8 @@ public final class PaymentsWorkload implements ReplicationModel {
 
     /** Tells a provider's sales of a rival to their locks. */
     private void contest(PaymentPeer peer, MoneyLock rival, long now) {
-        for (Sale sale : sales) {
-            MoneyLock lock = sale.lock();
-            if (sale.seller() == peer
-                    && !lock.id().equals(rival.id())
-                    && lock.account().equals(rival.account())
-                    && Objects.equals(lock.before(), rival.before())) {
+        for (Sale sale : salesAt.getOrDefault(Place.of(rival), List.of())) {
+            if (sale.seller() == peer && !sale.lock().id().equals(rival.id())) {
                 sale.contested(now);
             }
         }
@@ -229,7 +229,7 @@ public final class PaymentsWorkload implements ReplicationModel {
         if (taken == Sale.Step.SETTLE) {
             for (PaymentPeer judge : society.peers()) {
                 if (judge != sale.seller()) {
-                    at(awake.up(judge.number(), seconds(), 1), judgeType, judge.number(), number, 0);
+                    at(news.caughtUp(judge.number(), seconds()), judgeType, judge.number(), number, 0);
                 }
             }
         }

@@ -13,11 +13,10 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,8 +42,7 @@ final class Society {
     /** Names of the attacker that honest peers believe. */
     private final List<PeerId> liars = new ArrayList<>();
 
-    /** All locks that were ever shown, by those whose money they move. */
-    private final Map<PeerId, Set<MoneyLock>> locksOf = new TreeMap<>();
+    private final ShownLocks shown = new ShownLocks();
 
     private final RandomStream lies;
 
@@ -119,15 +117,12 @@ final class Society {
     }
 
     void shown(MoneyLock lock) {
-        locksOf.computeIfAbsent(lock.account(), any -> new LinkedHashSet<>()).add(lock);
-        locksOf.computeIfAbsent(lock.provider(), any -> new LinkedHashSet<>()).add(lock);
+        shown.add(lock);
     }
 
     /** Every lock that was shown to anybody. */
     Set<MoneyLock> locks() {
-        Set<MoneyLock> all = new LinkedHashSet<>();
-        locksOf.values().forEach(all::addAll);
-        return all;
+        return shown.all();
     }
 
     /** What a peer thinks of a lock once it has asked its acquaintances who are awake. */
@@ -137,11 +132,27 @@ final class Society {
 
     /** The same if it has some time, and asks each of them when both are awake. */
     Opinion ask(PaymentPeer asking, MoneyLock lock, long seconds, long patience) {
+        Settled own = asking.books(seconds).own();
+        return ask(asking, lock, shown.related(lock, asking.number(), own), seconds, patience);
+    }
+
+    /** What a peer takes a lock to have paid, once it has asked as far as it needs to. */
+    long paidMicros(PaymentPeer asking, MoneyLock lock, long seconds, long patience) {
+        Settled settled = asking.books(seconds).own();
+        if (!settled.counts(lock.id())) {
+            settled = ask(asking, lock, seconds, patience).settled();
+        } else if (!ShownLocks.isSettled(lock.id(), settled)) {
+            settled = ask(asking, lock, List.of(lock), seconds, patience).settled();
+        }
+        return settled.counts(lock.id()) ? settled.paidMicros(lock.id()) : 0;
+    }
+
+    private Opinion ask(
+            PaymentPeer asking, MoneyLock lock, Collection<MoneyLock> related, long seconds, long patience) {
         Books books = asking.books(seconds);
         if (spec.without().contains(MoneyRule.VOUCH)) {
             return new Opinion(books.own(), new LinkedHashMap<>());
         }
-        Set<MoneyLock> related = related(lock, books.own());
         Map<PeerId, Map<Hash, Word>> words = new LinkedHashMap<>();
         Map<PeerId, Boolean> said = new LinkedHashMap<>();
         for (int number : acquaintances.get(asking.number())) {
@@ -208,25 +219,6 @@ final class Society {
             }
         }
         asking.inquiry().decide(jury);
-    }
-
-    /** The locks on which it depends whether one counts: those of its account, those that pay it, and so on, as far as words can change them. */
-    private Set<MoneyLock> related(MoneyLock lock, Settled own) {
-        Set<MoneyLock> related = new LinkedHashSet<>();
-        Set<PeerId> seen = new LinkedHashSet<>(List.of(lock.account()));
-        ArrayDeque<PeerId> open = new ArrayDeque<>(seen);
-        for (PeerId account = open.poll(); account != null; account = open.poll()) {
-            for (MoneyLock each : locksOf.getOrDefault(account, new LinkedHashSet<>())) {
-                if (own.counts(each.id()) && own.paidMicros(each.id()) == own.capMicros(each.id())) {
-                    continue;
-                }
-                related.add(each);
-                if (seen.add(each.account())) {
-                    open.add(each.account());
-                }
-            }
-        }
-        return related;
     }
 
     /** Whether two can talk within some time: both are awake, and no division of the network is between them. */

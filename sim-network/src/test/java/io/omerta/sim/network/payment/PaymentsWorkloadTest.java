@@ -42,9 +42,13 @@ final class PaymentsWorkloadTest {
     }
 
     private static Map<String, Double> run(PaymentsSpec spec, long seed) {
+        return run(spec, PEERS, seed);
+    }
+
+    private static Map<String, Double> run(PaymentsSpec spec, int peers, long seed) {
         RandomStreams streams = new RandomStreams(seed);
         EventKernel kernel = new PrimitiveKernel(QueueKind.HEAP);
-        NodePopulation nodes = NodePopulation.of(Presets.twoRegions(NetworkPreset.Assignment.QUOTA), PEERS, streams);
+        NodePopulation nodes = NodePopulation.of(Presets.twoRegions(NetworkPreset.Assignment.QUOTA), peers, streams);
         PaymentsWorkload workload = new PaymentsWorkload(spec, kernel, nodes, streams, AttackSearch.NONE);
         workload.start();
         kernel.runUntil(EventKernel.MAX_TIME_NANOS);
@@ -84,6 +88,25 @@ final class PaymentsWorkloadTest {
                 Set.of());
 
         assertEquals(3000, run(sleepy, 1).get("payments.taken"), 5 * 55);
+    }
+
+    /** A third of them sleep from before such a lock until all is settled, and know nothing of it in the second in which they wake. */
+    @Test
+    void sleepersAcceptWhatWasEarnedByShortPurchases() {
+        PaymentsSpec sleepy = new PaymentsSpec(
+                5,
+                new PaymentsSpec.Peers(
+                        1000 * CREDIT, 2 * CREDIT, 20, 20 * CREDIT, 0, false, new PaymentsSpec.Naps(8, 0, 0)),
+                new PaymentsSpec.News(30, false, 0, 0),
+                new PaymentsSpec.Purchases(0.5, 2, 0),
+                NOBODY,
+                10_000,
+                Set.of());
+
+        Map<String, Double> seen = run(sleepy, 30, 1);
+
+        assertTrue(seen.get("payments.sold") > 30, seen.toString());
+        assertTrue(seen.get("payments.accepted") > 90, seen.toString());
     }
 
     @Test
