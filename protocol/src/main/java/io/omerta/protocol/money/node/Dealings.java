@@ -244,7 +244,7 @@ final class Dealings {
 
     /** Whether a lock can be relied on without anybody's word. */
     private boolean isFirm(Hash lock) {
-        return node.books().relies(lock, mine(lock), new TreeMap<>(), name -> 0);
+        return node.books().relies(lock, node.books().own(), new TreeMap<>(), name -> 0);
     }
 
     /** What a peer is believed for, less what is at risk with it because of other locks. */
