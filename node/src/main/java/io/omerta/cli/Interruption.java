@@ -1,15 +1,17 @@
 package io.omerta.cli;
 
 import io.omerta.sim.replication.CancellationToken;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Turns Ctrl-C into a cancellation: the run ends at the next chance, and what is finished is written before the process
  * goes, which it does with the code of the signal.
  */
 final class Interruption implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 60;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final CancellationToken token = new CancellationToken();
     private final CountDownLatch written = new CountDownLatch(1);
@@ -38,13 +40,22 @@ final class Interruption implements AutoCloseable {
     private void interrupted() {
         cancel.run();
         try {
-            if (!written.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                terminal.err()
-                        .println("interrupted, but the run did not end within " + PATIENCE_SECONDS
-                                + " s; its results are lost");
-            }
+            awaitEnd(written, PATIENCE, terminal.err()::println);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Gives up on work that does not end, but not while results are written. */
+    static void awaitEnd(CountDownLatch written, Duration patience, Consumer<String> say) throws InterruptedException {
+        while (!written.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!ResultWriting.isUnderWay()) {
+                say.accept("interrupted, but the run did not end within " + patience.toSeconds()
+                        + " s; its results are lost");
+                return;
+            }
+            say.accept("still writing what has finished; \"kill -9 "
+                    + ProcessHandle.current().pid() + "\" gives it up");
         }
     }
 

@@ -101,13 +101,17 @@ final class RunCommand implements Callable<Integer>, SharedCommand {
             if (outcome.traces().isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
-            if (export != null) {
-                export.join(outcome.traces(), studyOptions.known());
-            }
             directory.changedInputs().forEach(file -> terminal.err()
                     .println("warning: " + file + " was changed while the run went on; the run has used what was in"
                             + " it before"));
-            Path finished = directory.finish(outcome, scenarioOptions.file().toString());
+            Path finished;
+            try (ResultWriting writing =
+                    new ResultWriting(terminal.err()::println, outcome.traces().size())) {
+                if (export != null) {
+                    export.join(outcome.traces(), studyOptions.known());
+                }
+                finished = directory.finish(outcome, scenarioOptions.file().toString());
+            }
             CliExit exit = runOptions.finish(terminal, outcome.result(), finished);
             if (view) {
                 new RunView(finished, "", -1).write(terminal, false);

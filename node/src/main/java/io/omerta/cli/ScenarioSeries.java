@@ -99,11 +99,14 @@ record ScenarioSeries(
                                     cancellation,
                                     variant -> ScenarioReplication.UNWATCHED)
                             .with(studyOptions.known()));
-            return outcome.traces().isEmpty()
-                    ? null
-                    : new Member(
-                            outcome.summary(),
-                            directory.finish(outcome, item.file().toString()));
+            if (outcome.traces().isEmpty()) {
+                return null;
+            }
+            try (ResultWriting writing =
+                    new ResultWriting(progress::println, outcome.traces().size())) {
+                return new Member(
+                        outcome.summary(), directory.finish(outcome, item.file().toString()));
+            }
         } finally {
             directory.discard();
         }

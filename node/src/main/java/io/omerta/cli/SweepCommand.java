@@ -186,7 +186,10 @@ final class SweepCommand implements Callable<Integer>, SharedCommand {
             if (outcome.traces().isEmpty()) {
                 return null;
             }
-            directory.finish(outcome, scenarioOptions.file().toString());
+            try (ResultWriting writing =
+                    new ResultWriting(progress::println, outcome.traces().size())) {
+                directory.finish(outcome, scenarioOptions.file().toString());
+            }
             return outcome.result();
         } finally {
             directory.discard();
