@@ -12,10 +12,14 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One node of a host: its machine, its journal, its timers, and what waits for the journal. */
 final class HostedNode implements Effects {
+    /** A shorter journal is taken again as it is. */
+    private static final long COMPACTED_FROM_BYTES = 1 << 20;
+
     private final SimHost host;
     private final int self;
     private final HostLimits limits;
@@ -24,6 +28,10 @@ final class HostedNode implements Effects {
     private boolean inCall;
 
     private final List<Parcel> journal = new ArrayList<>();
+    private long journalBytes;
+
+    /** What was left of it when it was last compacted. */
+    private long compactedBytes;
     /** Entries that are not durable yet, each followed by the messages that wait for it. */
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
@@ -58,6 +66,16 @@ final class HostedNode implements Effects {
         return journal.stream().map(Parcel::bytes).toList();
     }
 
+    /** Compacts the journal if it is long and has doubled since the last time: else each restart would cost all that went before. */
+    void compact(UnaryOperator<List<byte[]>> compaction) {
+        if (journalBytes > Math.max(COMPACTED_FROM_BYTES, 2 * compactedBytes)) {
+            List<byte[]> shorter = compaction.apply(journal());
+            loseJournal();
+            shorter.forEach(entry -> keep(new Parcel.Bytes(entry)));
+            compactedBytes = journalBytes;
+        }
+    }
+
     void start(Machine fresh) {
         machine = fresh;
         give(new Input.Start(
@@ -79,6 +97,8 @@ final class HostedNode implements Effects {
 
     void loseJournal() {
         journal.clear();
+        journalBytes = 0;
+        compactedBytes = 0;
     }
 
     /** Gives the machine an input; nothing happens if none is running. */
@@ -136,6 +156,7 @@ final class HostedNode implements Effects {
     private void keep(Parcel durable) {
         if (host.keepsJournals()) {
             journal.add(durable);
+            journalBytes += durable.length();
         }
     }
 

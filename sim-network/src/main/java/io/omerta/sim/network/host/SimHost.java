@@ -90,6 +90,7 @@ public final class SimHost {
         if (nodes[node] == null && factory.startsIdle(node)) {
             idle.set(node);
         } else {
+            at(node).compact(journal -> factory.compacted(node, clockNanos(node), journal));
             at(node).start(factory.create(node));
         }
     }

@@ -102,6 +102,14 @@ final class SessionNodes implements MachineFactory {
         return whole.connected(self, new HonestNode(self, peer, peer.sessions(), watch));
     }
 
+    /** Of honest peers of version 2; what others write into their journals is their own affair. */
+    @Override
+    public List<byte[]> compacted(int self, long nowNanos, List<byte[]> journal) {
+        return whole != null && whole.hasMoney() && population.conduct(self) == null
+                ? whole.compacted(Self.of(self, population), nowNanos, journal)
+                : journal;
+    }
+
     @Override
     public boolean startsIdle(int self) {
         return whole == null;

@@ -2,6 +2,7 @@ package io.omerta.sim.network.session;
 
 import io.omerta.protocol.account.SettledTrust;
 import io.omerta.protocol.host.Input;
+import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.MachineFactory;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionLimits;
@@ -228,14 +229,24 @@ public final class SessionWorkload implements Workload {
         SessionsSpec.Metered metered = spec.metered();
         BitSet laptops =
                 new NodeSelection(nodes).select(metered.laptops(), streams.stream("sessions.laptops"), new BitSet());
-        return node -> laptops.get(node)
-                ? new Laptop(
-                        peers.create(node),
-                        metered.awakeHours(),
-                        streams.stream("sessions.lids", node),
-                        kernel.now(),
-                        isOpen -> reach.lid(node, isOpen))
-                : peers.create(node);
+        return new MachineFactory() {
+            @Override
+            public Machine create(int node) {
+                return laptops.get(node)
+                        ? new Laptop(
+                                peers.create(node),
+                                metered.awakeHours(),
+                                streams.stream("sessions.lids", node),
+                                kernel.now(),
+                                isOpen -> reach.lid(node, isOpen))
+                        : peers.create(node);
+            }
+
+            @Override
+            public List<byte[]> compacted(int node, long nowNanos, List<byte[]> journal) {
+                return peers.compacted(node, nowNanos, journal);
+            }
+        };
     }
 
     private void leaveNodes(OwnerChoice choice, Network network) {

@@ -144,6 +144,20 @@ final class WholePeers {
             SessionObserver sessions,
             BiConsumer<Integer, PeerId> accused,
             Consumer<Struct> heard) {
+        Peer.Setup setup = setup(self);
+        return new Peer(
+                setup,
+                new Watcher(self.node(), sessions, accused, heard),
+                senses,
+                programs.computeIfAbsent(setup.transactions(), population::programs));
+    }
+
+    /** As a live node does when it starts. */
+    List<byte[]> compacted(Self self, long nowNanos, List<byte[]> journal) {
+        return Peer.compacted(setup(self), nowNanos, journal);
+    }
+
+    private Peer.Setup setup(Self self) {
         SessionProtocol own = population.faultyProtocol(self.node());
         Peer.Setup setup = new Peer.Setup(
                 self.identity(),
@@ -153,11 +167,7 @@ final class WholePeers {
                 grantsMicros,
                 machines(self.node()),
                 limits);
-        return new Peer(
-                money == null ? setup : setup.with(money.of(self.node())),
-                new Watcher(self.node(), sessions, accused, heard),
-                senses,
-                programs.computeIfAbsent(setup.transactions(), population::programs));
+        return money == null ? setup : setup.with(money.of(self.node()));
     }
 
     /** A machine that knows whom it has met before the run, and is told of its neighbours, whenever it begins. */

@@ -17,6 +17,7 @@ import io.omerta.protocol.host.HostLimits;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.JournalCounter;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.MachineFactory;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.host.PingPong;
 import io.omerta.protocol.host.Rejection;
@@ -221,6 +222,38 @@ final class SimHostTest {
         network.run();
         assertEquals(List.of(10 * MILLIS + " n0 command act "), heardOf("command"));
         assertEquals(List.of(3 * MILLIS + " n1 refused: not running"), heardOf("refused"));
+    }
+
+    @Test
+    void aJournalIsCompactedAtARestartIfItIsLongAndHasDoubled() {
+        int entriesOfAMebibyte = 16;
+        List<Integer> restored = new ArrayList<>();
+        MachineFactory factory = new MachineFactory() {
+            @Override
+            public Machine create(int self) {
+                return (nowNanos, input, effects) -> {
+                    if (input instanceof Input.Start start && self == 0) {
+                        restored.add(start.journal().size());
+                        for (int i = 0; i < entriesOfAMebibyte; i++) {
+                            effects.append(new byte[(1 << 20) / entriesOfAMebibyte]);
+                        }
+                    }
+                };
+            }
+
+            @Override
+            public List<byte[]> compacted(int self, long nowNanos, List<byte[]> journal) {
+                return journal.subList(0, 20);
+            }
+        };
+        for (int crash = 1; crash <= 4; crash++) {
+            network.faults(new Fault.Crash(crash * MILLIS, 1, nodes(0), false, InFlight.DELIVER));
+        }
+        new SimHost(network.network(), "protocol", factory, SimHostOptions.DEFAULT, listener).start();
+
+        network.run();
+
+        assertEquals(List.of(0, 16, 20, 36, 20), restored);
     }
 
     @Test
