@@ -54,9 +54,9 @@ public final class ChartDrawing {
         Figure figure = figure(chart, context);
         if (figure.plot() instanceof XYPlot plot) {
             if (chart instanceof Chart.Lines lines) {
-                Shades.of(lines.x(), context.stretches()).draw(plot);
+                Shades.of(lines.x(), context.stretches()).draw(plot, figure.width());
             } else if (chart instanceof Chart.StackedAreas areas) {
-                Shades.of(areas.x(), context.stretches()).draw(plot);
+                Shades.of(areas.x(), context.stretches()).draw(plot, figure.width());
             }
         }
         return new ChartDrawing(chart, figure);

@@ -135,27 +135,44 @@ var plots = {
     return plot;
   },
 
+  /** The pixels that stretches take. Those of one name that touch are one: laid on each other they would hide the curves. */
+  bands(shown, stretches) {
+    const whole = shown.bbox.left + shown.bbox.width;
+    const bands = [];
+    const last = new Map();
+    for (const stretch of stretches) {
+      const lasts = stretch.until === null;
+      const left = Math.max(shown.bbox.left, shown.valToPos(stretch.from, "x", true));
+      const right = lasts ? whole : Math.min(whole, Math.max(left + 2, shown.valToPos(stretch.until, "x", true)));
+      if (right <= left || (!lasts && shown.valToPos(stretch.until, "x", true) < shown.bbox.left)) continue;
+      const before = last.get(lasts + stretch.label);
+      if (before && left <= before.right) {
+        before.right = Math.max(before.right, right);
+      } else {
+        bands.push({ label: stretch.label, lasts, left, right });
+        last.set(lasts + stretch.label, bands[bands.length - 1]);
+      }
+    }
+    return bands;
+  },
+
   /** Shades the times in which something was wrong. @param {*} shown @param {*} data */
   shade(shown, data) {
     const pen = shown.ctx;
     const ratio = window.devicePixelRatio || 1;
     pen.save();
-    let free = shown.bbox.left;
-    let row = 0;
-    (data.shades || []).forEach((stretch) => {
-      const left = Math.max(shown.bbox.left, shown.valToPos(stretch.from, "x", true));
-      const whole = shown.bbox.left + shown.bbox.width;
-      const right = stretch.until === null ? whole : Math.min(whole, Math.max(left + 2, shown.valToPos(stretch.until, "x", true)));
-      if (right <= left) return;
-      pen.fillStyle = stretch.until === null ? "#e69f0018" : "#e69f0038"; // What lasts is lighter: others may lie on it.
-      pen.fillRect(left, shown.bbox.top, right - left, shown.bbox.height);
+    pen.font = 12 * ratio + "px system-ui";
+    // Names that would lie on each other are written in rows, and equal ones once.
+    const rows = [0, 1, 2].map(() => ({ label: "", free: 0 }));
+    for (const band of plots.bands(shown, data.shades || [])) {
+      pen.fillStyle = band.lasts ? "#e69f0018" : "#e69f0038"; // What lasts is lighter: others may lie on it.
+      pen.fillRect(band.left, shown.bbox.top, band.right - band.left, shown.bbox.height);
+      const row = rows.findIndex((each) => each.free <= band.left);
+      if (row < 0 || rows.some((each) => each.free > band.left && each.label === band.label)) continue;
+      rows[row] = { label: band.label, free: band.left + pen.measureText(band.label).width + 16 * ratio };
       pen.fillStyle = tools.colour("--soft");
-      pen.font = 12 * ratio + "px system-ui";
-      // Names that would lie on each other are written in rows.
-      row = left < free ? row + 1 : 0;
-      free = Math.max(free, left + pen.measureText(stretch.label).width + 8 * ratio);
-      if (row < 3) pen.fillText(stretch.label, left + 4, shown.bbox.top + (14 + 15 * row) * ratio);
-    });
+      pen.fillText(band.label, band.left + 4, shown.bbox.top + (14 + 15 * row) * ratio);
+    }
     pen.restore();
   },
 

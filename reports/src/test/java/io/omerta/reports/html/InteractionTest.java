@@ -86,6 +86,18 @@ final class InteractionTest {
     }
 
     @Test
+    void faultsOfOneNameThatTouchAreShadedOnce(@TempDir Path folder) throws Exception {
+        assertEquals(
+                List.of("crash 100 151", "loss 120 130", "crash 300 310"),
+                said(
+                        "const crashes = [...Array(50).keys()].map(i => ({label: 'crash', from: 100 + i, until: 100.1 + i}));"
+                                + "plots.bands({bbox: {left: 50, width: 500}, valToPos: (x) => x}, [{label: 'before', from: 0, until: 10},"
+                                + " ...crashes, {label: 'loss', from: 120, until: 130}, {label: 'crash', from: 300, until: 310}])"
+                                + ".forEach(band => say(band.label + ' ' + band.left + ' ' + band.right));",
+                        folder));
+    }
+
+    @Test
     void aFigureTellsItsValuesToPointerAndKeys(@TempDir Path folder) throws Exception {
         assertEquals(
                 List.of("2 s", "many: 0.9", "few: 0.5", "3 s many: 0.99 few: 0.9", "3 s"),
