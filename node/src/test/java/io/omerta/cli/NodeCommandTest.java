@@ -127,6 +127,17 @@ class NodeCommandTest {
     }
 
     @Test
+    void whoAsksForAnIdentityTwiceIsToldTheKeyThatIsThere() throws IOException {
+        Path later = temporary.resolve("later");
+        assertEquals(0, node("identity", later), transcript.err());
+        String key = transcript.out().strip().replace("peer: ", "");
+
+        assertEquals(3, node("identity", later));
+
+        assertTrue(transcript.err().contains("stays as it is; its key is " + key), transcript.err());
+    }
+
+    @Test
     void aNetworkIsFoundedWithMoneyForWhoeverHasAKey() throws IOException {
         Path later = temporary.resolve("later");
         assertEquals(0, node("identity", later), transcript.err());

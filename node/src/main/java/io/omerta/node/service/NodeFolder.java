@@ -125,9 +125,13 @@ public record NodeFolder(Path root) {
     /**
      * Makes an identity for a node that is made later, in this folder: so that it can be given something before.
      *
-     * @throws NodeRefusedException if the folder is not empty, or cannot be written
+     * @throws NodeRefusedException if the folder is not empty, or cannot be written; it names an identity that is there
      */
     public PeerId prepare(char @Nullable [] passphrase, SecureRandom random) {
+        if (Files.exists(root.resolve("identity.key"))) {
+            throw new NodeRefusedException(root + ": there is an identity already, which stays as it is; its key is "
+                    + identity(passphrase, random).signer().peerId().toHex());
+        }
         makeEmpty();
         return IdentityFolder.create(root, passphrase, random);
     }
