@@ -61,7 +61,7 @@ public final class RentingSteps {
         }
         int number = tenant.reservePlace(wish.network());
         try {
-            return take(suiting, number);
+            return take(tenant.letdowns().last(suiting, System.nanoTime()), number);
         } finally {
             tenant.releasePlace(wish.network(), number);
         }
@@ -95,6 +95,14 @@ public final class RentingSteps {
                     up = true;
                     return rented;
                 }
+            } catch (RentException e) {
+                // Money may be locked by now, so nobody else is tried unasked.
+                tenant.letdowns().add(offer.provider(), System.nanoTime());
+                throw suiting.size() == 1
+                        ? e
+                        : new RentException(
+                                e.getMessage() + "\nask again, and the other providers are tried before " + name(offer),
+                                e);
             } finally {
                 if (!up) {
                     cancel(rented);

@@ -56,6 +56,7 @@ public final class Tenant implements AutoCloseable {
     private final Path folder;
     private final SshKey key;
     private final Bills bills;
+    private final Letdowns letdowns = new Letdowns();
     private final Map<String, PrivateNetwork> networks = new HashMap<>();
     private final Map<Hash, Tenancy> tenancies = new ConcurrentHashMap<>();
     private final Map<Hash, Rented> known = new ConcurrentHashMap<>();
@@ -144,6 +145,10 @@ public final class Tenant implements AutoCloseable {
 
     public SshKey key() {
         return key;
+    }
+
+    Letdowns letdowns() {
+        return letdowns;
     }
 
     ImageStore images() {

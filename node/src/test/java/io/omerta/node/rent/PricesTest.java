@@ -1,8 +1,10 @@
 package io.omerta.node.rent;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
@@ -23,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A consumer among providers that ask what they like, and refuse each reservation. */
+/** A consumer among providers that ask what they like, and from whom no machine comes. */
 class PricesTest {
     private static final Wish ANY = Wish.of("small");
 
@@ -31,6 +33,7 @@ class PricesTest {
     private final List<PeerId> asked = new ArrayList<>();
     private final Tunnels tunnels = new Tunnels((to, message) -> {});
     private Tenant tenant;
+    private boolean takesReservations;
 
     @TempDir
     private Path folder;
@@ -82,7 +85,10 @@ class PricesTest {
                     "who may fetch the image");
             asked.add(provider);
         }
-        return question.about().equals("offers") ? offers.get(provider) : Note.refusal("no");
+        if (question.about().equals("offers")) {
+            return offers.get(provider);
+        }
+        return takesReservations ? Note.about("state").with("state", "reserved") : Note.refusal("no");
     }
 
     private static PeerId peer(int number) {
@@ -132,6 +138,35 @@ class PricesTest {
 
         assertEquals(List.of(usual), asked);
         assertFalse(tenant.isReservingWith(usual));
+    }
+
+    @Test
+    void theCheapestProviderCannotMakeEveryRequestFail() {
+        PeerId cheapest = offers(1, Credits.MICROS, 1);
+        PeerId dearer = offers(2, 2 * Credits.MICROS, 1);
+        takesReservations = true;
+
+        assertTrue(refusal(ANY).endsWith("ask again, and the other providers are tried before 01000000"));
+        refusal(ANY);
+        assertFalse(refusal(ANY.from(cheapest)).contains("ask again"));
+        refusal(ANY);
+
+        assertEquals(List.of(cheapest, dearer, cheapest, dearer), asked);
+    }
+
+    @Test
+    void aProviderIsAskedLastForAQuarterOfAnHour() {
+        PeerId cheapest = offers(1, Credits.MICROS, 1);
+        PeerId dearer = offers(2, 2 * Credits.MICROS, 1);
+        Letdowns letdowns = new Letdowns();
+        letdowns.add(cheapest, 0);
+
+        assertEquals(
+                dearer,
+                letdowns.last(tenant.offers(), MINUTES.toNanos(14)).get(0).provider());
+        assertEquals(
+                cheapest,
+                letdowns.last(tenant.offers(), MINUTES.toNanos(15)).get(0).provider());
     }
 
     @Test
