@@ -12,7 +12,12 @@ import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What follows from the declarations of an actor: which transitions are tried when, which timers run, what waits. */
@@ -20,9 +25,20 @@ final class TlaActor {
     private final ProtocolModel protocol;
     final ActorModel model;
 
+    /** By the state that they leave. */
+    private final Map<Integer, List<TransitionModel>> transitions;
+
+    private final boolean hasAutos;
+
+    /** By state, once it was asked about: the names of the messages that states after it await. */
+    private final Map<Integer, Set<String>> awaitedLater = new TreeMap<>();
+
     TlaActor(ProtocolModel protocol, ActorModel model) {
         this.protocol = protocol;
         this.model = model;
+        this.transitions = model.transitions().stream()
+                .collect(Collectors.groupingBy(TransitionModel::from, TreeMap::new, Collectors.toList()));
+        this.hasAutos = anyState(state -> !autos(state).isEmpty());
     }
 
     String stateName(int state) {
@@ -80,13 +96,13 @@ final class TlaActor {
     }
 
     private List<TransitionModel> leaving(int state, Predicate<EventModel> event) {
-        return model.transitions().stream()
-                .filter(transition -> transition.from() == state && event.test(transition.event()))
+        return transitions.getOrDefault(state, List.of()).stream()
+                .filter(transition -> event.test(transition.event()))
                 .toList();
     }
 
     boolean hasAutos() {
-        return anyState(state -> !autos(state).isEmpty());
+        return hasAutos;
     }
 
     boolean hasTimeouts() {
@@ -131,8 +147,20 @@ final class TlaActor {
         if (declared != null) {
             return declared == DeferralKind.DEFER;
         }
+        return awaitedLater.computeIfAbsent(state, this::awaitedAfter).contains(message.name());
+    }
+
+    private Set<String> awaitedAfter(int state) {
         boolean[] reachable = reachableFrom(state);
-        return anyState(later -> reachable[later] && awaits(later, message));
+        Set<String> names = new TreeSet<>();
+        for (TransitionModel transition : model.transitions()) {
+            if (reachable[transition.from()] && transition.event() instanceof EventModel.OnMessage on) {
+                names.add(on.message().name());
+            } else if (reachable[transition.from()] && transition.event() instanceof EventModel.OnCollect on) {
+                names.add(on.message().name());
+            }
+        }
+        return names;
     }
 
     private @Nullable DeferralKind deferral(int state, MessageModel message) {
