@@ -69,7 +69,8 @@ final class LiveView {
     }
 
     private static boolean isNode(Path folder) {
-        return Files.exists(new NodeFolder(folder).config()) && Files.exists(folder.resolve("identity.key"));
+        NodeFolder node = new NodeFolder(folder);
+        return Files.exists(node.config()) && node.hasIdentity();
     }
 
     /**

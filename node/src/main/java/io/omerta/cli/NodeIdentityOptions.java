@@ -31,7 +31,7 @@ final class NodeIdentityOptions {
 
     /** The same for a command that makes the identity if there is none. */
     char @Nullable [] newPassphrase() {
-        return Files.exists(folder().root().resolve("identity.key")) ? passphrase() : sealing(passphraseFile);
+        return folder().hasIdentity() ? passphrase() : sealing(passphraseFile);
     }
 
     /** The passphrase in a file, for something that is sealed now; null without one. */

@@ -119,7 +119,16 @@ public record NodeFolder(Path root) {
 
     /** Whether this is the folder in which the node last ran. */
     FolderOrigin origin() {
-        return new FolderOrigin(root, root.resolve("identity.key"));
+        return new FolderOrigin(root, identityKey());
+    }
+
+    private Path identityKey() {
+        return root.resolve("identity.key");
+    }
+
+    /** Whether there is an identity, with or without a node. */
+    public boolean hasIdentity() {
+        return Files.exists(identityKey());
     }
 
     /**
@@ -128,7 +137,7 @@ public record NodeFolder(Path root) {
      * @throws NodeRefusedException if the folder is not empty, or cannot be written; it names an identity that is there
      */
     public PeerId prepare(char @Nullable [] passphrase, SecureRandom random) {
-        if (Files.exists(root.resolve("identity.key"))) {
+        if (hasIdentity()) {
             throw new NodeRefusedException(root + ": there is an identity already, which stays as it is; its key is "
                     + identity(passphrase, random).signer().peerId().toHex());
         }
