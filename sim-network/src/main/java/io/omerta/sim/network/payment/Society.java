@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The honest peers of a run, whom each of them knows, and those among their acquaintances who lie. */
 final class Society {
@@ -132,8 +133,7 @@ final class Society {
 
     /** The same if it has some time, and asks each of them when both are awake. */
     Opinion ask(PaymentPeer asking, MoneyLock lock, long seconds, long patience) {
-        Settled own = asking.books(seconds).own();
-        return ask(asking, lock, shown.related(lock, asking.number(), own), seconds, patience);
+        return ask(asking, lock, own -> shown.related(lock, asking.number(), own), seconds, patience);
     }
 
     /** What a peer takes a lock to have paid, once it has asked as far as it needs to. */
@@ -142,17 +142,23 @@ final class Society {
         if (!settled.counts(lock.id())) {
             settled = ask(asking, lock, seconds, patience).settled();
         } else if (!ShownLocks.isSettled(lock.id(), settled)) {
-            settled = ask(asking, lock, List.of(lock), seconds, patience).settled();
+            settled = ask(asking, lock, own -> List.of(lock), seconds, patience).settled();
         }
         return settled.counts(lock.id()) ? settled.paidMicros(lock.id()) : 0;
     }
 
+    /** @param about the locks to ask about, given what the peer has settled itself */
     private Opinion ask(
-            PaymentPeer asking, MoneyLock lock, Collection<MoneyLock> related, long seconds, long patience) {
+            PaymentPeer asking,
+            MoneyLock lock,
+            Function<Settled, Collection<MoneyLock>> about,
+            long seconds,
+            long patience) {
         Books books = asking.books(seconds);
         if (spec.without().contains(MoneyRule.VOUCH)) {
             return new Opinion(books.own(), new LinkedHashMap<>());
         }
+        Collection<MoneyLock> related = about.apply(books.own());
         Map<PeerId, Map<Hash, Word>> words = new LinkedHashMap<>();
         Map<PeerId, Boolean> said = new LinkedHashMap<>();
         for (int number : acquaintances.get(asking.number())) {
