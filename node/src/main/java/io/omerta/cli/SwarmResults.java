@@ -89,7 +89,10 @@ final class SwarmResults {
                 JsonNode view = look(id);
                 take(view, progress);
                 String state = view.path("state").asText();
-                if (!state.equals("running") || view.path("goes_on_alone").asBoolean()) {
+                // A node that was not restarted since an upgrade tells only the second.
+                if (!state.equals("running")
+                        || view.path("handed_over").asBoolean()
+                        || view.path("goes_on_alone").asBoolean()) {
                     return !state.equals("ended");
                 }
                 Thread.sleep(POLL_MILLIS);

@@ -10,15 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The rented machines of one job, which share a private network. */
 final class JobFleet implements Fleet {
-    /** A path that is cut for less costs nothing but the time. */
-    private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
     private final Tenant tenant;
     private final Path socket;
@@ -142,11 +139,16 @@ final class JobFleet implements Fleet {
             if (standing.stage().compareTo(Payment.Stage.RUNNING) > 0) {
                 return standing.problem().isEmpty() ? "its time is over" : standing.problem();
             }
-            return tenant.silentNanos(rented) > SILENT_NANOS_MAX ? "it has not answered for a minute" : "";
+            return "";
         }
 
         @Override
-        public boolean leave() {
+        public boolean isSilent() {
+            return tenant.silentNanos(rented) > Tenancy.FRESH_NANOS;
+        }
+
+        @Override
+        public Leave leave() {
             return tenant.leave(rented);
         }
 

@@ -2,8 +2,10 @@ package io.omerta.node.rent;
 
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
+import io.omerta.node.swarm.Fleet;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.Price;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.SessionPayment;
@@ -15,12 +17,14 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Pays as the second version of the transactions does: money is set aside, and the consumer signs every ten seconds what it owes. */
@@ -64,11 +68,14 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
             "WHOLE");
 
     private final LivePeer peer;
+    private final Predicate<PeerId> connected;
     private final LockQueue locks = new LockQueue(this::neverBegan);
     private final Set<Hash> refused = ConcurrentHashMap.newKeySet();
 
-    public MeteredPayment(LivePeer peer) {
+    /** @param connected whether a peer can be reached */
+    public MeteredPayment(LivePeer peer, Predicate<PeerId> connected) {
         this.peer = peer;
+        this.connected = connected;
         peer.book().listen(this);
     }
 
@@ -96,7 +103,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         refused.add(session);
     }
 
-    /** Five whom this node believes, or nobody: so many sign what is owed while it is away. */
+    /** Five whom this node believes, those first who are there, or nobody: so many sign what is owed while it is away. */
     private List<PeerId> meters(PeerId provider) {
         try {
             List<PeerId> believed = peer
@@ -107,6 +114,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                     .get()
                     .stream()
                     .filter(meter -> !meter.equals(provider))
+                    .sorted(Comparator.comparing(meter -> !connected.test(meter)))
                     .limit(MoneyLock.CABAL)
                     .toList();
             return believed.size() == MoneyLock.CABAL ? believed : List.of();
@@ -208,20 +216,24 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     }
 
     @Override
-    public boolean leave(Hash session, long limitMicros, long untilMillis) {
+    public Fleet.Leave leave(Hash session, long limitMicros, long untilMillis) {
         Configuration metering = machine(SESSION, session);
-        if (metering == null
-                || !metering.state().name().equals(METERED)
-                || !(metering.variable("lock") instanceof Struct lock)
+        if (metering == null || !metering.state().name().equals(METERED)) {
+            return Fleet.Leave.ASKED;
+        }
+        if (!(metering.variable("lock") instanceof Struct lock)
                 || !(lock.get("meters") instanceof ValueList meters)
                 || meters.size() == 0) {
-            return false;
+            return Fleet.Leave.NO_METERS;
         }
-        trigger(
-                new SessionKey(SESSION, session, CONSUMER),
-                "leave",
-                new Value.Int(limitMicros),
-                new Value.Timestamp(untilMillis));
-        return true;
+        if (!Value.Bool.TRUE.equals(metering.variable("relies"))) {
+            SessionKey key = new SessionKey(SESSION, session, CONSUMER);
+            trigger(key, "leave", new Value.Int(limitMicros), new Value.Timestamp(untilMillis));
+            trigger(key, "rely");
+            return Fleet.Leave.ASKED;
+        }
+        return metering.variable("taken") instanceof ValueList taken && taken.size() >= Price.METERS_SIGN
+                ? Fleet.Leave.GOES_ON
+                : Fleet.Leave.ASKED;
     }
 }

@@ -191,7 +191,13 @@ public final class Office implements ComputePort, AutoCloseable {
     public void serve(UdpMesh opened, LivePeer peer, PeerId self, Path socket) throws IOException {
         mesh = opened;
         Tenant mine = new Tenant(
-                new Tenant.Ports(self, Payments.of(peer), this::ask, setup.neighbours(), tunnels, setup.names()),
+                new Tenant.Ports(
+                        self,
+                        Payments.of(peer, setup.connected()),
+                        this::ask,
+                        setup.neighbours(),
+                        tunnels,
+                        setup.names()),
                 images,
                 setup.folder().resolve("rented"));
         tenant = mine;

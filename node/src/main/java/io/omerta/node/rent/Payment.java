@@ -1,5 +1,6 @@
 package io.omerta.node.rent;
 
+import io.omerta.node.swarm.Fleet;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -72,9 +73,9 @@ public interface Payment {
      *
      * @param limitMicros most that it may cost in all
      * @param untilMillis until when, since 1970
-     * @return false if this kind of payment cannot: the session then lasts as long as it does without its consumer
+     * @return how far that has come; it may be called again to learn more. Where witnesses watch a machine, there is nothing to do
      */
-    default boolean leave(Hash session, long limitMicros, long untilMillis) {
-        return false;
+    default Fleet.Leave leave(Hash session, long limitMicros, long untilMillis) {
+        return Fleet.Leave.GOES_ON;
     }
 }

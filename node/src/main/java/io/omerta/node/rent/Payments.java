@@ -1,8 +1,11 @@
 package io.omerta.node.rent;
 
 import io.omerta.node.peer.LivePeer;
+import io.omerta.node.swarm.Fleet;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Pays for what begins as sessions begin in the node's network, and lets sessions of the first version end that an earlier program
@@ -17,9 +20,10 @@ final class Payments implements Payment {
         this.present = present;
     }
 
-    static Payment of(LivePeer peer) {
+    /** @param connected whether a peer can be reached */
+    static Payment of(LivePeer peer, Predicate<PeerId> connected) {
         Payment first = new CabalPayment(peer);
-        return peer.isMetered() ? new Payments(first, new MeteredPayment(peer)) : first;
+        return peer.isMetered() ? new Payments(first, new MeteredPayment(peer, connected)) : first;
     }
 
     private Payment of(Hash session) {
@@ -47,7 +51,7 @@ final class Payments implements Payment {
     }
 
     @Override
-    public boolean leave(Hash session, long limitMicros, long untilMillis) {
+    public Fleet.Leave leave(Hash session, long limitMicros, long untilMillis) {
         return of(session).leave(session, limitMicros, untilMillis);
     }
 }

@@ -96,6 +96,7 @@ final class SwarmCommands {
                 .put("machines", view.machines())
                 .put("machines_coming", view.coming())
                 .put("waiting_for", view.waitingFor())
+                .put("handed_over", view.isHandedOver())
                 .put("goes_on_alone", view.isAlone())
                 .put("credits_at_most", Credits.text(view.spentMicros()))
                 .put("results", job.results().toAbsolutePath().toString())

@@ -32,7 +32,7 @@ final class Tenancy {
     static final int SSH = 22;
 
     /** Longer than two probes take: one may be lost. */
-    private static final long FRESH_NANOS = 35_000_000_000L;
+    static final long FRESH_NANOS = 35_000_000_000L;
 
     /** From its first answer until its SSH server greets, at most: an emulated cloud image takes minutes. */
     static final long BOOT_NANOS = 600_000_000_000L;

@@ -7,6 +7,7 @@ import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.Order;
+import io.omerta.node.swarm.Fleet;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -236,8 +237,8 @@ public final class Tenant implements AutoCloseable {
         return tenancy == null ? Long.MAX_VALUE : tenancy.silentNanos();
     }
 
-    /** Lets a machine go on while this node is away; whether it will. */
-    boolean leave(Rented rented) {
+    /** Lets a machine go on while this node is away. */
+    Fleet.Leave leave(Rented rented) {
         return ports.payment()
                 .leave(
                         rented.session(),

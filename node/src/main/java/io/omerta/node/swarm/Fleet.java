@@ -16,6 +16,18 @@ public interface Fleet {
      */
     record Place(PeerId provider, long free, long micros) {}
 
+    /** What becomes of a machine when this node is away. */
+    enum Leave {
+        /** It is paid for, and runs. */
+        GOES_ON,
+
+        /** Too few of those who are to pay for it have said so yet. */
+        ASKED,
+
+        /** Nobody else can pay for it. */
+        NO_METERS
+    }
+
     /** A machine that the job has. */
     interface Machine {
         String id();
@@ -34,11 +46,14 @@ public interface Fleet {
         /** Lets {@link #run} fail soon. */
         void interrupt();
 
-        /** Why the machine cannot be used any more, or an empty text. One that is silent for long may still run. */
+        /** Why the machine cannot be used any more, or an empty text. */
         String trouble();
 
-        /** Lets the machine go on while this node is away, if that can be done. */
-        boolean leave();
+        /** Whether it has missed two probes. It may still run. */
+        boolean isSilent();
+
+        /** Lets the machine go on while this node is away, if that can be done; to be called until it is known. */
+        Leave leave();
 
         /** Gives the machine back. */
         void release();

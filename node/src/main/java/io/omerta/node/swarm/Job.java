@@ -36,7 +36,8 @@ public final class Job implements AutoCloseable {
      * @param running tasks that machines have begun, or were given beforehand
      * @param coming machines that are being rented
      * @param waitingFor why there are no more machines, or an empty text
-     * @param isAlone whether the machines have all that is left to do, and go on without this node
+     * @param isHandedOver whether the machines have all that is left to do
+     * @param isAlone whether they also go on without this node
      * @param ends from the one that was asked for on
      * @param lines what has happened, from the one that was asked for on
      */
@@ -48,6 +49,7 @@ public final class Job implements AutoCloseable {
             int machines,
             int coming,
             String waitingFor,
+            boolean isHandedOver,
             boolean isAlone,
             long spentMicros,
             List<TaskEnd> ends,
@@ -78,14 +80,16 @@ public final class Job implements AutoCloseable {
     private final TaskBook book;
     private final TaskScript script;
     private final Fleet fleet;
+    private final Silences silences;
+    private final Handover handover;
     private final long tickMillis;
     private final Map<String, Fleet.Machine> machines = new LinkedHashMap<>();
     private final List<Fleet.Place> renting = new ArrayList<>();
     private final Map<PeerId, Failing> failing = new HashMap<>();
     private final Deque<String> lines = new ArrayDeque<>();
     private final List<Thread> threads = new ArrayList<>();
+    private final long begunAt = System.nanoTime();
     private long linesEver;
-    private boolean isAlone;
     private String waitingFor = "";
     private long placesAt = System.nanoTime();
     private long pennilessSince;
@@ -99,6 +103,8 @@ public final class Job implements AutoCloseable {
         this.book = new TaskBook(order.count(), order.tries(), folder.resolve("tasks"));
         this.script = new TaskScript(order);
         this.fleet = fleet;
+        this.silences = new Silences(fleet, this::tell);
+        this.handover = new Handover(book, script, this::tell);
         this.tickMillis = tickMillis;
         this.unwanted = Files.exists(folder.resolve(ENDED_FILE));
     }
@@ -192,7 +198,8 @@ public final class Job implements AutoCloseable {
             present = List.copyOf(machines.values());
             wanted = Math.min(order.machines() - machines.size() - renting.size(), book.waiting() - renting.size());
         }
-        present.stream().filter(machine -> !machine.trouble().isEmpty()).forEach(Fleet.Machine::interrupt);
+        silences.look(present, tick());
+        present.stream().filter(machine -> !silences.trouble(machine).isEmpty()).forEach(Fleet.Machine::interrupt);
         boolean cannotGrow = wanted <= 0;
         if (wanted > 0 && System.nanoTime() - placesAt >= 0) {
             int begun = rentMore(wanted);
@@ -200,8 +207,13 @@ public final class Job implements AutoCloseable {
             placesAt = System.nanoTime() + (begun == 0 ? ticks(PLACES_TICKS) : 0);
         }
         if (order.away() && cannotGrow) {
-            leaveAlone();
+            handover.look(allMachines(), tick());
         }
+    }
+
+    /** None while more are being rented. */
+    private synchronized List<Fleet.Machine> allMachines() {
+        return renting.isEmpty() ? List.copyOf(machines.values()) : List.of();
     }
 
     /** Begins to rent up to so many machines, where the job has the fewest; gives how many. */
@@ -246,6 +258,10 @@ public final class Job implements AutoCloseable {
                                 .filter(machine -> machine.provider().equals(place.provider()))
                                 .count()))
                 .orElse(null);
+    }
+
+    private long tick() {
+        return (System.nanoTime() - begunAt) / ticks(1);
     }
 
     private long ticks(int count) {
@@ -330,7 +346,7 @@ public final class Job implements AutoCloseable {
         long began = System.nanoTime();
         int failures = 0;
         while (!closed && !unwanted) {
-            String why = machine.trouble();
+            String why = silences.trouble(machine);
             if (!why.isEmpty() || failures >= FAILURES_MAX) {
                 synchronized (this) {
                     rest(machine.provider());
@@ -354,8 +370,11 @@ public final class Job implements AutoCloseable {
                     return false;
                 }
             } catch (IOException e) {
-                failures++;
-                if (!closed && !unwanted && machine.trouble().isEmpty()) {
+                if (!closed
+                        && !unwanted
+                        && !machine.isSilent()
+                        && silences.trouble(machine).isEmpty()) {
+                    failures++;
                     tell("machine " + machine.id() + ": " + e.getMessage());
                 }
                 if (!pause(AGAIN_MILLIS)) {
@@ -385,28 +404,6 @@ public final class Job implements AutoCloseable {
                                         begun.stream()
                                                 .map(each -> "" + each.task())
                                                 .toList())));
-    }
-
-    /** Gives the machines all that is left, so that they need this node no more until all is done. */
-    private void leaveAlone() throws IOException {
-        List<Fleet.Machine> present;
-        synchronized (this) {
-            if ((isAlone && book.waiting() == 0) || machines.isEmpty() || !renting.isEmpty()) {
-                return;
-            }
-            present = List.copyOf(machines.values());
-        }
-        Map<String, List<Attempt>> dealt =
-                book.deal(present.stream().map(Fleet.Machine::id).toList());
-        for (Fleet.Machine machine : present) {
-            int unused = machine.run(script.queue(dealt.getOrDefault(machine.id(), List.of())), output -> {});
-            if (!machine.leave()) {
-                tell("the machine " + machine.id() + " lasts as long as it was paid for, whoever is away");
-            }
-        }
-        synchronized (this) {
-            isAlone = true;
-        }
     }
 
     /** What is to be done. */
@@ -441,7 +438,8 @@ public final class Job implements AutoCloseable {
                 book.waiting() > renting.size() && machines.size() + renting.size() < order.machines()
                         ? waitingFor
                         : "",
-                isAlone,
+                order.away() && handover.isOver(),
+                order.away() && handover.isAlone(),
                 fleet.spentMicros(),
                 book.ends(endsFrom),
                 linesEver,

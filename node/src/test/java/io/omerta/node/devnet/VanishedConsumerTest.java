@@ -56,7 +56,7 @@ class VanishedConsumerTest {
             }
             ByteString salt = ByteString.of(new byte[32]);
             Hash session = SessionId.of(network.members.get(CONSUMER).id(), salt, new Sha256Hasher());
-            Payment payment = new MeteredPayment(network.members.get(CONSUMER).peer());
+            Payment payment = new MeteredPayment(network.members.get(CONSUMER).peer(), peer -> true);
             payment.begin(new Payment.Purchase(
                     session, salt, network.members.get(PROVIDER).id(), 2_000_000, 2_000_000, false));
             Owners owners = new Owners(network.members, 120_000);

@@ -59,7 +59,7 @@ class ProcessProviderTest {
 
     private static Payment.Standing lock(Devnet devnet, int consumer) throws InterruptedException {
         Member member = devnet.members().get(consumer);
-        Payment payment = new MeteredPayment(member.peer());
+        Payment payment = new MeteredPayment(member.peer(), peer -> true);
         ByteString salt = ByteString.of(bytes(consumer));
         Hash session = SessionId.of(member.id(), salt, new Sha256Hasher());
         payment.begin(new Payment.Purchase(

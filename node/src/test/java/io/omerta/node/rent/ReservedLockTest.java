@@ -83,7 +83,7 @@ class ReservedLockTest {
 
         Request(int node, int number) {
             consumer = network.members.get(node);
-            payment = new MeteredPayment(consumer.peer());
+            payment = new MeteredPayment(consumer.peer(), peer -> true);
             salt = ByteString.of(new byte[] {(byte) number});
             session = SessionId.of(consumer.id(), salt, new Sha256Hasher());
         }

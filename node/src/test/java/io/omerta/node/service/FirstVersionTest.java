@@ -1,18 +1,13 @@
 package io.omerta.node.service;
 
+import static io.omerta.node.service.StoredFolders.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.config.ConfigKey;
-import io.omerta.node.config.ConfigKey.LogFormat;
-import io.omerta.node.config.ConfigKey.LogLevel;
-import io.omerta.node.config.NodeConfig;
-import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InviteLink;
-import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.money.CarriedBalances;
@@ -21,21 +16,13 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,30 +34,7 @@ class FirstVersionTest {
 
     @BeforeEach
     void unpack() throws IOException {
-        InputStream packed = Objects.requireNonNull(
-                FirstVersionTest.class.getResourceAsStream("/io/omerta/node/version1/folders.zip"));
-        try (ZipInputStream zip = new ZipInputStream(packed)) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path file = temporary.resolve(entry.getName());
-                Files.createDirectories(file.getParent());
-                Files.write(file, zip.readAllBytes());
-                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-            }
-        }
-    }
-
-    private static RunningNode start(NodeFolder folder) {
-        NodeConfig config = NodeConfig.read(folder.config())
-                .with(ConfigKey.LISTEN_ADDRESS, InetAddress.getLoopbackAddress())
-                .with(ConfigKey.LISTEN_PORT, 0)
-                .with(ConfigKey.RECORDING, false)
-                .with(ConfigKey.LISTENING_MILLIS, 100L)
-                .with(ConfigKey.HTTP, Optional.empty());
-        EventLog log = new EventLog(
-                new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8),
-                LogLevel.ERROR,
-                LogFormat.TEXT);
-        return RunningNode.start(new RunningNode.Start(folder, config, null, HostClock.system(), log));
+        StoredFolders.unpack("version1", temporary);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.omerta.node.swarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,11 +10,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JobTest {
     private static final long TICK_MILLIS = 20;
@@ -117,6 +121,73 @@ class JobTest {
         Job.View view = await(now -> now.state() == Job.State.DONE);
         assertEquals(8, Files.readAllLines(folder.resolve("ran")).size(), "none ran again");
         assertTrue(view.ends().stream().allMatch(end -> end.begun() == 1));
+    }
+
+    /** Each task waits for this file. */
+    private String waiting() {
+        return "until [ -f " + folder.resolve("go") + " ]; do sleep 0.1; done; " + noting("0");
+    }
+
+    private Job.View awaitLine(String part) throws InterruptedException {
+        return await(view -> view.lines().stream().anyMatch(line -> line.contains(part)));
+    }
+
+    private Job.View finished() throws IOException, InterruptedException {
+        Files.createFile(folder.resolve("go"));
+        return await(view -> view.state() == Job.State.DONE);
+    }
+
+    @Test
+    void aNodeThatStartsWithoutANetworkKeepsItsMachines() throws Exception {
+        fleet.add(1, 2);
+        start(2, waiting(), 2, Long.MAX_VALUE, true);
+        await(Job.View::isAlone);
+        job.close();
+        fleet.reconnect();
+        fleet.isCutOff = true;
+
+        start(2, waiting(), 2, Long.MAX_VALUE, true);
+        awaitLine("no provider can be reached");
+        Thread.sleep(6_000); // for more failures than a machine is forgiven
+        fleet.isCutOff = false;
+
+        assertEquals(
+                List.of(1, 1), finished().ends().stream().map(TaskEnd::begun).toList());
+    }
+
+    @Test
+    void aMachineThatStandsInForASilentOneGoesOnAloneToo() throws Exception {
+        fleet.add(1, 1);
+        start(1, waiting(), 1, Long.MAX_VALUE, true);
+        await(Job.View::isAlone);
+        fleet.add(2, 1);
+
+        fleet.silent.add(ShellFleet.peer(1));
+
+        awaitLine("m0 is lost: it has not answered for a minute");
+        await(Job.View::isAlone);
+        assertEquals(Set.of("m0", "m1"), fleet.left);
+        assertEquals("m1", finished().ends().get(0).machine());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NO_METERS, has not dealt with five", "ASKED, fewer than three"})
+    void aMachineThatNobodyPaysForIsNotSaidToGoOnAlone(Fleet.Leave leave, String why) throws Exception {
+        fleet.add(1, 2);
+        fleet.leaves.put("m1", leave);
+        start(2, waiting(), 2, Long.MAX_VALUE, true);
+
+        Job.View view = await(Job.View::isHandedOver);
+
+        List<String> warnings = view.lines().stream()
+                .filter(line -> line.startsWith("keep this node running"))
+                .toList();
+        assertEquals(1, warnings.size(), "" + view.lines());
+        assertTrue(warnings.get(0).contains(why) && warnings.get(0).contains("machine m1"), warnings.get(0));
+        assertFalse(view.isAlone());
+        fleet.leaves.clear();
+        assertTrue(awaitLine("m1 now goes on without this node").isAlone());
+        finished();
     }
 
     @Test

@@ -28,6 +28,17 @@ final class ShellFleet implements Fleet {
         }
     }
 
+    /** Whether this node reaches nobody. */
+    volatile boolean isCutOff;
+
+    /** Providers that alone cannot be reached. */
+    final Set<PeerId> silent = ConcurrentHashMap.newKeySet();
+
+    /** The machines that were told to go on alone, and what comes of it where they do not. */
+    final Set<String> left = ConcurrentHashMap.newKeySet();
+
+    final Map<String, Leave> leaves = new ConcurrentHashMap<>();
+
     private final Path folder;
     private final Map<PeerId, Provider> providers = new LinkedHashMap<>();
     private final List<ShellMachine> machines = new ArrayList<>();
@@ -72,7 +83,7 @@ final class ShellFleet implements Fleet {
     @Override
     public synchronized List<Place> places() {
         return providers.entrySet().stream()
-                .filter(entry -> !entry.getValue().dead)
+                .filter(entry -> !entry.getValue().dead && !isCutOff && !silent.contains(entry.getKey()))
                 .map(entry -> new Place(entry.getKey(), entry.getValue().count - entry.getValue().rented, MICROS))
                 .toList();
     }
@@ -138,7 +149,7 @@ final class ShellFleet implements Fleet {
 
         @Override
         public int run(String line, Reader reader) throws IOException {
-            if (dead || interrupted) {
+            if (dead || interrupted || isSilent()) {
                 throw new IOException("nobody answers");
             }
             ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", line.replace("/tmp/omerta-", own + "/omerta-"))
@@ -176,8 +187,14 @@ final class ShellFleet implements Fleet {
         }
 
         @Override
-        public boolean leave() {
-            return true;
+        public boolean isSilent() {
+            return isCutOff || silent.contains(provider);
+        }
+
+        @Override
+        public Leave leave() {
+            left.add(id);
+            return leaves.getOrDefault(id, Leave.GOES_ON);
         }
 
         @Override

@@ -11,7 +11,7 @@ public final class Price {
     static final int CREDIT_SECONDS = 60;
 
     /** How many meters must have signed a total for it to count. */
-    private static final int METERS_SIGN = 3;
+    public static final int METERS_SIGN = 3;
 
     private Price() {}
 

@@ -15,6 +15,8 @@ import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lids that are closed, and programs that stop, in the middle of a session: the machine goes on, and nobody pays for the gap. */
 class MoneyNapsTest {
@@ -175,6 +177,92 @@ class MoneyNapsTest {
         long paid = paidSeconds(session);
         assertTrue(Math.abs(paid - servedSeconds) <= 125, paid + " s paid, " + servedSeconds + " s served");
         harness.assertSound();
+    }
+
+    private void rely(Hash session, long limitMicros) {
+        leave(session, limitMicros);
+        harness.trigger(CONSUMER, MoneyScripts.key("01@2", session, "Consumer"), "rely");
+    }
+
+    /** The consumer is awake, and nothing gets to it or from it. */
+    private void cutOff(Hash session, long seconds) {
+        harness.network.lose(packet -> packet.from() == CONSUMER || packet.to() == CONSUMER);
+        harness.consumer().compute.connected = false;
+        run(session, seconds);
+        harness.network.heal();
+        harness.consumer().compute.connected = true;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 3600", "6, 180", "12, 70"})
+    void aConsumerThatReliesOnItsMetersMayBeAwakeWithoutANetwork(int times, long seconds) {
+        Hash session = begun(true);
+        rely(session, 20 * CREDIT);
+        for (int i = 0; i < times; i++) {
+            cutOff(session, seconds);
+            run(session, 2 * MINUTE);
+        }
+        assertGoesOn(session);
+        long paid = paidSeconds(session);
+        assertTrue(Math.abs(paid - servedSeconds) <= 125, paid + " s paid, " + servedSeconds + " s served");
+        harness.assertSound();
+    }
+
+    @Test
+    void aConsumerThatReliesOnItsMetersSignsNothingForAMachineThatItDoesNotReach() {
+        Hash session = begun(true);
+        rely(session, 20 * CREDIT);
+        Value signed = harness.variable(CONSUMER, "01", session, "Consumer", "total");
+        cutOff(session, HOUR);
+        assertEquals(signed, harness.variable(CONSUMER, "01", session, "Consumer", "total"));
+    }
+
+    @Test
+    void aConsumerWhoseMetersMaySignNoMoreLeavesAMachineThatItDoesNotReach() {
+        Hash spent = begun(true);
+        rely(spent, RATE / 60);
+        Hash expired = begun(true);
+        rely(expired, 20 * CREDIT);
+        cutOff(expired, 7 * HOUR - MINUTE);
+        assertEquals(new Value.EnumMember("UNSERVED"), harness.variable(CONSUMER, "01", spent, "Consumer", "reason"));
+        assertEquals("METERED", harness.state(CONSUMER, "01", expired, "Consumer"));
+        cutOff(expired, 2 * MINUTE);
+        assertEquals(new Value.EnumMember("UNSERVED"), harness.variable(CONSUMER, "01", expired, "Consumer", "reason"));
+    }
+
+    /** Journals hold sessions that have ended so, and a restart takes their inputs again. */
+    @Test
+    void aConsumerThatDoesNotRelyOnMetersLeavesAMachineThatItDoesNotReach() {
+        Hash watched = begun(true);
+        leave(watched, 20 * CREDIT);
+        Hash without = begun(false);
+        rely(without, 20 * CREDIT);
+        cutOff(watched, 11 * MINUTE);
+        for (Hash session : List.of(watched, without)) {
+            assertEquals(
+                    new Value.EnumMember("UNSERVED"), harness.variable(CONSUMER, "01", session, "Consumer", "reason"));
+        }
+        harness.assertSound();
+    }
+
+    /** As the meters of a job with a hundred machines are: they take thirty requests of one peer in a minute. */
+    @Test
+    void metersAreAskedUntilThreeHaveTakenOver() {
+        Hash session = begun(true);
+        MoneyScripts.lose(harness, "AWAY");
+        rely(session, 20 * CREDIT);
+        run(session, 5 * MINUTE);
+        harness.network.heal();
+        run(session, 20);
+        assertEquals(5, ((ValueList) harness.variable(CONSUMER, "01", session, "Consumer", "taken")).size());
+    }
+
+    @Test
+    void aLimitAboveTheLockIsNotRaisedBySayingItAgain() {
+        Hash session = begun(true);
+        leave(session, 30 * CREDIT);
+        leave(session, 30 * CREDIT);
+        assertEquals(5, ((ValueList) harness.variable(CONSUMER, "01", session, "Consumer", "taken")).size());
     }
 
     @Test

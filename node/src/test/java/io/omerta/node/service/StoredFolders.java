@@ -1,0 +1,55 @@
+package io.omerta.node.service;
+
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.ConfigKey.LogFormat;
+import io.omerta.node.config.ConfigKey.LogLevel;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.host.HostClock;
+import io.omerta.node.ops.EventLog;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/** Folders of nodes that earlier programs have written. */
+final class StoredFolders {
+
+    private StoredFolders() {}
+
+    /** @param name of the folder of resources that has them, with a page about them */
+    static void unpack(String name, Path to) throws IOException {
+        InputStream packed = Objects.requireNonNull(
+                StoredFolders.class.getResourceAsStream("/io/omerta/node/" + name + "/folders.zip"));
+        try (ZipInputStream zip = new ZipInputStream(packed)) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Path file = to.resolve(entry.getName());
+                Files.createDirectories(file.getParent());
+                Files.write(file, zip.readAllBytes());
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            }
+        }
+    }
+
+    static RunningNode start(NodeFolder folder) {
+        NodeConfig config = NodeConfig.read(folder.config())
+                .with(ConfigKey.LISTEN_ADDRESS, InetAddress.getLoopbackAddress())
+                .with(ConfigKey.LISTEN_PORT, 0)
+                .with(ConfigKey.RECORDING, false)
+                .with(ConfigKey.LISTENING_MILLIS, 100L)
+                .with(ConfigKey.HTTP, Optional.empty());
+        EventLog log = new EventLog(
+                new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8),
+                LogLevel.ERROR,
+                LogFormat.TEXT);
+        return RunningNode.start(new RunningNode.Start(folder, config, null, HostClock.system(), log));
+    }
+}
