@@ -206,7 +206,8 @@ final class SearchCommand implements Callable<Integer> {
                 runOptions.out(),
                 scenarioOptions.load(changes),
                 scenarioOptions.variant() + " " + ProgramIdentity.of(build));
-        try {
+        // That last run is not cancelled: all that was tried would be lost with it.
+        try (ResultWriting writing = new ResultWriting(progress::println, 0)) {
             RunOutcome outcome = run(changes, "", build, progress, new CancellationToken());
             RunOutcome whole = outcome.with(SearchReport.of(outcome.result(), search, found));
             tries.write(directory.draft(), found);
