@@ -226,10 +226,12 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                 || meters.size() == 0) {
             return Fleet.Leave.NO_METERS;
         }
-        if (!Value.Bool.TRUE.equals(metering.variable("relies"))) {
-            SessionKey key = new SessionKey(SESSION, session, CONSUMER);
-            trigger(key, "leave", new Value.Int(limitMicros), new Value.Timestamp(untilMillis));
-            trigger(key, "rely");
+        if (!(metering.variable("away") instanceof Struct)) {
+            trigger(
+                    new SessionKey(SESSION, session, CONSUMER),
+                    "leave",
+                    new Value.Int(limitMicros),
+                    new Value.Timestamp(untilMillis));
             return Fleet.Leave.ASKED;
         }
         return metering.variable("taken") instanceof ValueList taken && taken.size() >= Price.METERS_SIGN

@@ -6,7 +6,6 @@ import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class Answers {
     private static final StructShape GIVEN = StructShape.of("GIVEN", "answer");
     private static final StructShape REFUSED = StructShape.of("REFUSED", "reason");
+    private static final StructShape REVISED = StructShape.of("REVISED", "revision");
 
     /** Answers that are asked for and not kept, where there is no journal. */
     static final Answers UNKEPT = new Answers(null);
 
     private final List<Value> heard = new ArrayList<>();
-    private final @Nullable Iterator<Value> earlier;
+    private final @Nullable List<Value> earlier;
 
-    private Answers(@Nullable Iterator<Value> earlier) {
+    private Answers(@Nullable List<Value> earlier) {
         this.earlier = earlier;
     }
 
@@ -33,7 +33,7 @@ final class Answers {
 
     /** The answers of an input that is taken again. */
     static Answers replayed(List<Value> heard) {
-        return new Answers(heard.iterator());
+        return new Answers(heard);
     }
 
     /** Whether the input is taken again, as in a restart. */
@@ -46,13 +46,30 @@ final class Answers {
         if (this == UNKEPT) {
             return source.get();
         }
-        Value entry = earlier == null ? ask(source) : earlier.next();
+        Value entry = earlier == null ? ask(source) : earlier.get(heard.size());
         heard.add(entry);
         Struct struct = (Struct) entry;
         if (struct.shape().equals(REFUSED)) {
             throw new UnanswerableException(((Text) struct.get(0)).text());
         }
         return struct.get(0);
+    }
+
+    /**
+     * Whether a revision of the rules holds. An input that is taken again has to do what it did, so it holds only if it was asked
+     * for then, too.
+     */
+    boolean isRevised(Value revision) {
+        if (this == UNKEPT) {
+            return true;
+        }
+        Value mark = Struct.of(REVISED, revision);
+        if (earlier != null
+                && (heard.size() == earlier.size() || !earlier.get(heard.size()).equals(mark))) {
+            return false;
+        }
+        heard.add(mark);
+        return true;
     }
 
     private static Value ask(Supplier<Value> source) {

@@ -127,6 +127,9 @@ final class NodeSurroundings implements Surroundings {
 
     @Override
     public Value call(NativeModel function, List<Value> arguments) {
+        if (function.asksForRevision()) {
+            return new Value.Bool(turn.answers.isRevised(arguments.get(0)));
+        }
         NativeCall at = new NativeCall(self(), session(), nowMillis(), node.chain(), node.segments());
         NativeLibrary natives = node.natives();
         return turn.answers == Answers.UNKEPT

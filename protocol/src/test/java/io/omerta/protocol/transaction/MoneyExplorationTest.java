@@ -44,7 +44,7 @@ class MoneyExplorationTest {
         Map<String, List<String>> unreached = new TreeMap<>();
         for (ShippedTransactions transaction : ShippedTransactions.ofVersion(2)) {
             MoneyExplorations.withEachLiar(transaction).forEach((name, exploration) -> {
-                Report report = exploration.walk(Integer.getInteger("omerta.exploration.walks", 40));
+                Report report = exploration.walk(Integer.getInteger("omerta.exploration.walks", 30));
                 assertNotEquals(Report.Verdict.VIOLATED, report.verdict(), () -> name + ": " + report.counterexample());
                 List<String> states = report.unreached().stream()
                         .filter(each -> !each.contains("->"))

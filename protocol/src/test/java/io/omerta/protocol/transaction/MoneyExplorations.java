@@ -76,7 +76,7 @@ final class MoneyExplorations {
                 .call("Provider.begin(known, " + lock + ", known, 30000)")
                 .call("Provider.ready(Provider, known, \"machine\")")
                 .call("Consumer.leave(90, 1200000)")
-                .call("Consumer.rely()")
+                .answer("is_revised", "true")
                 .answer("is_connected", "true")
                 .answer("vm_answer", "known")
                 .answer("keep_receipt", "true")

@@ -6,8 +6,10 @@ import static io.omerta.protocol.transaction.MoneyHarness.HOUR;
 import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
 import static io.omerta.protocol.transaction.MoneyHarness.RATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.node.Question;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
@@ -17,6 +19,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lids that are closed, and programs that stop, in the middle of a session: the machine goes on, and nobody pays for the gap. */
 class MoneyNapsTest {
@@ -109,6 +112,33 @@ class MoneyNapsTest {
     }
 
     @Test
+    void aProviderMaySleepAgainAndAgain() {
+        goesOn(this::napsOfTheProvider, 70, 70);
+    }
+
+    @Test
+    void aConsumerThatMissesTheEndOfItsProvidersNapIsToldAgain() {
+        goesOn(
+                session -> {
+                    for (int i = 0; i < 6; i++) {
+                        MoneyScripts.lose(harness, "MACHINE_STATE");
+                        sleep(session, 3 * MINUTE, PROVIDER);
+                        harness.network.heal();
+                        run(session, 3 * MINUTE);
+                    }
+                },
+                70,
+                70);
+    }
+
+    private void napsOfTheProvider(Hash session) {
+        for (int i = 0; i < 6; i++) {
+            sleep(session, 3 * MINUTE, PROVIDER);
+            run(session, 3 * MINUTE);
+        }
+    }
+
+    @Test
     void whenBothSleepTheMachineGoesOnInTheMorning() {
         goesOn(session -> sleep(session, 3 * HOUR, CONSUMER, PROVIDER), 70, 70);
     }
@@ -179,11 +209,6 @@ class MoneyNapsTest {
         harness.assertSound();
     }
 
-    private void rely(Hash session, long limitMicros) {
-        leave(session, limitMicros);
-        harness.trigger(CONSUMER, MoneyScripts.key("01@2", session, "Consumer"), "rely");
-    }
-
     /** The consumer is awake, and nothing gets to it or from it. */
     private void cutOff(Hash session, long seconds) {
         harness.network.lose(packet -> packet.from() == CONSUMER || packet.to() == CONSUMER);
@@ -195,9 +220,9 @@ class MoneyNapsTest {
 
     @ParameterizedTest
     @CsvSource({"1, 3600", "6, 180", "12, 70"})
-    void aConsumerThatReliesOnItsMetersMayBeAwakeWithoutANetwork(int times, long seconds) {
+    void aConsumerThatHasLeftMayBeAwakeWithoutANetwork(int times, long seconds) {
         Hash session = begun(true);
-        rely(session, 20 * CREDIT);
+        leave(session, 20 * CREDIT);
         for (int i = 0; i < times; i++) {
             cutOff(session, seconds);
             run(session, 2 * MINUTE);
@@ -209,9 +234,9 @@ class MoneyNapsTest {
     }
 
     @Test
-    void aConsumerThatReliesOnItsMetersSignsNothingForAMachineThatItDoesNotReach() {
+    void aConsumerThatHasLeftSignsNothingForAMachineThatItDoesNotReach() {
         Hash session = begun(true);
-        rely(session, 20 * CREDIT);
+        leave(session, 20 * CREDIT);
         Value signed = harness.variable(CONSUMER, "01", session, "Consumer", "total");
         cutOff(session, HOUR);
         assertEquals(signed, harness.variable(CONSUMER, "01", session, "Consumer", "total"));
@@ -220,9 +245,9 @@ class MoneyNapsTest {
     @Test
     void aConsumerWhoseMetersMaySignNoMoreLeavesAMachineThatItDoesNotReach() {
         Hash spent = begun(true);
-        rely(spent, RATE / 60);
+        leave(spent, RATE / 60);
         Hash expired = begun(true);
-        rely(expired, 20 * CREDIT);
+        leave(expired, 20 * CREDIT);
         cutOff(expired, 7 * HOUR - MINUTE);
         assertEquals(new Value.EnumMember("UNSERVED"), harness.variable(CONSUMER, "01", spent, "Consumer", "reason"));
         assertEquals("METERED", harness.state(CONSUMER, "01", expired, "Consumer"));
@@ -230,31 +255,91 @@ class MoneyNapsTest {
         assertEquals(new Value.EnumMember("UNSERVED"), harness.variable(CONSUMER, "01", expired, "Consumer", "reason"));
     }
 
-    /** Journals hold sessions that have ended so, and a restart takes their inputs again. */
-    @Test
-    void aConsumerThatDoesNotRelyOnMetersLeavesAMachineThatItDoesNotReach() {
-        Hash watched = begun(true);
-        leave(watched, 20 * CREDIT);
-        Hash without = begun(false);
-        rely(without, 20 * CREDIT);
-        cutOff(watched, 11 * MINUTE);
-        for (Hash session : List.of(watched, without)) {
-            assertEquals(
-                    new Value.EnumMember("UNSERVED"), harness.variable(CONSUMER, "01", session, "Consumer", "reason"));
-        }
-        harness.assertSound();
-    }
-
     /** As the meters of a job with a hundred machines are: they take thirty requests of one peer in a minute. */
     @Test
     void metersAreAskedUntilThreeHaveTakenOver() {
         Hash session = begun(true);
         MoneyScripts.lose(harness, "AWAY");
-        rely(session, 20 * CREDIT);
+        leave(session, 20 * CREDIT);
         run(session, 5 * MINUTE);
         harness.network.heal();
         run(session, 20);
         assertEquals(5, ((ValueList) harness.variable(CONSUMER, "01", session, "Consumer", "taken")).size());
+    }
+
+    /** One after the other, or all at once, while the consumer sleeps. */
+    private void napsOfTheMeters(Hash session, boolean atOnce) {
+        leave(session, 20 * CREDIT);
+        harness.consumer().isAsleep = true;
+        for (int meter = 2; meter <= 6; meter++) {
+            sleep(session, 8 * MINUTE, atOnce ? new int[] {2, 3, 4, 5, 6} : new int[] {meter});
+            run(session, 15 * MINUTE);
+        }
+        harness.consumer().wake();
+        run(session, 2 * MINUTE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void metersThatHaveSleptSignAgainForAllThatWasServed(boolean atOnce) {
+        Hash session = begun(true);
+        napsOfTheMeters(session, atOnce);
+        assertGoesOn(session);
+        long paid = paidSeconds(session);
+        assertTrue(Math.abs(paid - servedSeconds) <= 125, paid + " s paid, " + servedSeconds + " s served");
+        harness.assertSound();
+    }
+
+    private void runAll(String revised) {
+        TransactionSpec metering = Variant.of(ShippedTransactions.METERING)
+                .with("is_revised(1)", revised)
+                .compile();
+        harness.peers.forEach(peer -> peer.turnBad(metering));
+    }
+
+    private List<Object> chainsAndStates(Hash session) {
+        return List.of(
+                harness.peers.stream()
+                        .map(peer -> peer.host.chain().checkpoint())
+                        .toList(),
+                harness.states("01", session));
+    }
+
+    /** Each of these ended a session before the first revision. */
+    @ParameterizedTest
+    @ValueSource(strings = {"consumer", "provider", "meters", "all meters"})
+    void aJournalFromBeforeARevisionGivesWhatItGaveThen(String whoIsGone) {
+        runAll("false");
+        Hash session = begun(true);
+        switch (whoIsGone) {
+            case "consumer" -> {
+                leave(session, 20 * CREDIT);
+                cutOff(session, 20 * MINUTE);
+            }
+            case "provider" -> napsOfTheProvider(session);
+            default -> napsOfTheMeters(session, whoIsGone.equals("all meters"));
+        }
+        run(session, 20 * MINUTE);
+        assertEquals("ENDED ENDED", harness.states("01", session));
+        List<Object> before = chainsAndStates(session);
+
+        harness.peers.forEach(peer -> peer.run(MoneyHarness.SHIPPED));
+        assertEquals(before, chainsAndStates(session));
+
+        runAll("true");
+        assertNotEquals(before, chainsAndStates(session), "the control");
+    }
+
+    @Test
+    void aJournalOfARevisionGivesTheSameAgain() {
+        Hash session = begun(true);
+        leave(session, 20 * CREDIT);
+        cutOff(session, 20 * MINUTE);
+
+        harness.consumer().restart();
+
+        run(session, MINUTE);
+        assertGoesOn(session);
     }
 
     @Test

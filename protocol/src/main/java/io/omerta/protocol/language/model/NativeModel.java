@@ -13,4 +13,9 @@ public record NativeModel(
     public NativeModel {
         parameters = List.copyOf(parameters);
     }
+
+    /** Whether it asks if an input is taken by a revision of the rules: the journal answers that, and no owner. */
+    public boolean asksForRevision() {
+        return library.equals("omerta.revision") && name.equals("is_revised") && parameters.size() == 1;
+    }
 }

@@ -44,6 +44,7 @@ public final class OwnerTriggers {
             for (NativeModel question : transaction.model().natives()) {
                 if (question.name().equals(Answers.NEXT_LOCK)
                         || !question.optionalResult()
+                                && !question.asksForRevision()
                                 && (question.result() == Type.Scalar.BOOL || question.result() == Type.Scalar.UINT)) {
                     questions.putIfAbsent(question.name(), question);
                 }

@@ -68,6 +68,9 @@ final class ProtocolNames {
         Map<String, Value> answers = new LinkedHashMap<>();
         List<String> natives = new ArrayList<>();
         for (NativeModel function : transaction.model().natives()) {
+            if (function.asksForRevision()) {
+                continue;
+            }
             natives.add(function.name());
             String text = given == null ? null : given.get(function.name());
             if (text == null) {

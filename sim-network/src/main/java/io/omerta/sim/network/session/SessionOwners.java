@@ -278,7 +278,6 @@ final class SessionOwners {
                     absence.afterNanos(),
                     new Value.Int(absence.limitMicros()),
                     new Value.Timestamp(nowMillis.getAsLong() + TimeUnit.NANOSECONDS.toMillis(untilNanos)));
-            trigger(consumer, key, "rely", absence.afterNanos());
         }
     }
 
