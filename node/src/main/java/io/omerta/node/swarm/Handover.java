@@ -55,7 +55,7 @@ final class Handover {
         for (Fleet.Machine machine : machines) {
             Fleet.Leave leave = goOn.contains(machine.id()) ? Fleet.Leave.GOES_ON : machine.leave();
             if (leave == Fleet.Leave.NO_METERS) {
-                warn(machine, "this node has not dealt with five peers who could pay in its place");
+                warn(machine, "this node has not dealt with five other peers who could pay in its place");
             } else if (leave == Fleet.Leave.ASKED && tick >= patientUntil) {
                 warn(machine, "fewer than three of the five peers who are to pay in its place have answered");
             } else if (leave == Fleet.Leave.ASKED) {

@@ -216,6 +216,42 @@ class MoneyMeteringGuardsTest {
         assertEquals(new Value.EnumMember("TIME_IS_OVER"), meter.get("reason"));
     }
 
+    @Test
+    void aMeterEndsInTimeAlsoIfTheMachinePausesForEver() {
+        provider.await("RUNNING");
+        consumer.trigger("leave", new Value.Int(CREDIT), new Value.Timestamp(harness.nowMillis() + 200_000));
+        MoneyScripts.lose(harness, "RECEIPT", "METER_TOTAL");
+
+        harness.runSeconds(260);
+
+        assertEquals("PAUSED", provider.state());
+        assertEquals(new Value.EnumMember("TIME_IS_OVER"), meter.get("reason"));
+    }
+
+    @Test
+    void metersThatDoNotAnswerAreNotAskedBeyondTheirTime() {
+        provider.await("RUNNING");
+        MoneyScripts.lose(harness, "AWAY");
+        consumer.trigger("leave", new Value.Int(CREDIT), new Value.Timestamp(harness.nowMillis() + 100_000));
+        harness.runSeconds(101);
+        Value tries = consumer.get("tries");
+
+        harness.runSeconds(60);
+
+        assertEquals(tries, consumer.get("tries"));
+    }
+
+    @Test
+    void aMeterStopsForItsConsumerAlone() {
+        provider.await("RUNNING");
+        consumer.trigger("leave", new Value.Int(CREDIT), new Value.Timestamp(harness.nowMillis() + 100_000));
+        meter.await("METERING");
+        Struct stop = struct("STOP", "reason", new Value.EnumMember("DONE"));
+
+        assertFalse(meter.takes(STRANGER, stop));
+        assertTrue(meter.takes(CONSUMER, stop));
+    }
+
     /** Anybody can name anybody as a meter. */
     @ParameterizedTest
     @CsvSource({"3600, 60, 60", "60, 60, 0", "60, 60, -3600", "60, 4000000000000000, 0"})

@@ -19,7 +19,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lids that are closed, and programs that stop, in the middle of a session: the machine goes on, and nobody pays for the gap. */
 class MoneyNapsTest {
@@ -248,8 +247,9 @@ class MoneyNapsTest {
         leave(spent, RATE / 60);
         Hash expired = begun(true);
         leave(expired, 20 * CREDIT);
-        cutOff(expired, 7 * HOUR - MINUTE);
+        cutOff(expired, 11 * MINUTE);
         assertEquals(new Value.EnumMember("UNSERVED"), harness.variable(CONSUMER, "01", spent, "Consumer", "reason"));
+        cutOff(expired, 7 * HOUR - 12 * MINUTE);
         assertEquals("METERED", harness.state(CONSUMER, "01", expired, "Consumer"));
         cutOff(expired, 2 * MINUTE);
         assertEquals(new Value.EnumMember("UNSERVED"), harness.variable(CONSUMER, "01", expired, "Consumer", "reason"));
@@ -279,9 +279,17 @@ class MoneyNapsTest {
         run(session, 2 * MINUTE);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void metersThatHaveSleptSignAgainForAllThatWasServed(boolean atOnce) {
+    @Test
+    void metersMaySleepOneAfterTheOther() {
+        metersSignAgainForAllThatWasServed(false);
+    }
+
+    @Test
+    void metersMaySleepAllAtOnceForSomeMinutes() {
+        metersSignAgainForAllThatWasServed(true);
+    }
+
+    private void metersSignAgainForAllThatWasServed(boolean atOnce) {
         Hash session = begun(true);
         napsOfTheMeters(session, atOnce);
         assertGoesOn(session);
@@ -305,20 +313,34 @@ class MoneyNapsTest {
                 harness.states("01", session));
     }
 
-    /** Each of these ended a session before the first revision. */
-    @ParameterizedTest
-    @ValueSource(strings = {"consumer", "provider", "meters", "all meters"})
-    void aJournalFromBeforeARevisionGivesWhatItGaveThen(String whoIsGone) {
+    @Test
+    void aConsumerThatLeftBeforeTheRevisionHasStillLeft() {
+        endsBeforeTheRevision(session -> {
+            leave(session, 20 * CREDIT);
+            cutOff(session, 20 * MINUTE);
+        });
+    }
+
+    @Test
+    void napsOfAProviderBeforeTheRevisionHaveStillEndedItsSession() {
+        endsBeforeTheRevision(this::napsOfTheProvider);
+    }
+
+    @Test
+    void metersThatSleptInTurnBeforeTheRevisionStillLag() {
+        endsBeforeTheRevision(session -> napsOfTheMeters(session, false));
+    }
+
+    @Test
+    void metersThatSleptAtOnceBeforeTheRevisionStillLag() {
+        endsBeforeTheRevision(session -> napsOfTheMeters(session, true));
+    }
+
+    /** The journals of earlier programs give what they gave then. */
+    private void endsBeforeTheRevision(Consumer<Hash> events) {
         runAll("false");
         Hash session = begun(true);
-        switch (whoIsGone) {
-            case "consumer" -> {
-                leave(session, 20 * CREDIT);
-                cutOff(session, 20 * MINUTE);
-            }
-            case "provider" -> napsOfTheProvider(session);
-            default -> napsOfTheMeters(session, whoIsGone.equals("all meters"));
-        }
+        events.accept(session);
         run(session, 20 * MINUTE);
         assertEquals("ENDED ENDED", harness.states("01", session));
         List<Object> before = chainsAndStates(session);
