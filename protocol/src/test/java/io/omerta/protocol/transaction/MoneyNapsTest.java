@@ -281,7 +281,9 @@ class MoneyNapsTest {
 
     @Test
     void metersMaySleepOneAfterTheOther() {
+        harness.transcript = new Transcript();
         metersSignAgainForAllThatWasServed(false);
+        assertTrue(!harness.transcript.text().contains("Provider to PAUSED"), harness.transcript.text());
     }
 
     @Test
