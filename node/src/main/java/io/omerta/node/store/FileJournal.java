@@ -108,7 +108,7 @@ public final class FileJournal implements Journal, Closeable {
                 Files.deleteIfExists(successor(file));
                 journal.mark = mark == null ? null : new SyncedMark(mark);
                 if (journal.begin(recovering)) {
-                    journal.replace(journal.readAll());
+                    journal.replaceBy(journal.snapshot()); // it may be longer than the heap
                 }
                 return journal;
             } catch (IOException | JournalException e) {
@@ -147,7 +147,7 @@ public final class FileJournal implements Journal, Closeable {
         throw JournalException.inUse(file);
     }
 
-    /** Finds the end of the journal; gives whether it is one of the first version. */
+    /** Finds the end of the journal; gives whether it is one of an earlier version. */
     private boolean begin(boolean recovering) throws IOException {
         ByteBuffer content = content(channel);
         JournalScan scan = JournalScan.of(content, entry -> {});
@@ -174,7 +174,7 @@ public final class FileJournal implements Journal, Closeable {
         channel.force(true);
         forceDirectory();
         markSynced();
-        return scan.isFirstVersion();
+        return scan.isEarlierVersion();
     }
 
     private void markSynced() throws IOException {
@@ -258,6 +258,10 @@ public final class FileJournal implements Journal, Closeable {
     /** Writes a second file and renames it, so that there is a whole journal under the name at every moment. */
     @Override
     public void replace(List<byte[]> entries) {
+        replaceBy(entries::forEach);
+    }
+
+    private void replaceBy(Snapshot entries) {
         requireUsable();
         Path next = successor(file);
         try {

@@ -2,6 +2,8 @@ package io.omerta.node.store;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -12,13 +14,14 @@ import java.util.zip.CRC32C;
  * own, so that a record which ends behind the end of the file was cut off, and is not one with a damaged length.
  */
 final class JournalFormat {
-    private static final byte[] MARK = "OMTJRNL2".getBytes(StandardCharsets.US_ASCII);
+    /** Differs from each earlier one in two bytes, so that one damaged byte makes none of them. */
+    private static final byte[] MARK = "OMTJRN03".getBytes(StandardCharsets.US_ASCII);
 
     /**
-     * Of the first version, whose programs would not understand all entries of today's, and would sign again what a restored node
-     * has forgotten: another mark keeps them out.
+     * Another mark keeps earlier programs out. Those of the first version would not understand all entries of today's, and would sign
+     * again what a restored node has forgotten; those of the second would take inputs again by rules that were revised since.
      */
-    private static final byte[] FIRST_MARK = "OMTJRNL1".getBytes(StandardCharsets.US_ASCII);
+    private static final List<String> EARLIER_MARKS = List.of("OMTJRNL1", "OMTJRNL2");
 
     static final int MARK_BYTES = MARK.length;
 
@@ -34,8 +37,8 @@ final class JournalFormat {
         return ByteBuffer.wrap(MARK).asReadOnlyBuffer();
     }
 
-    static ByteBuffer firstMark() {
-        return ByteBuffer.wrap(FIRST_MARK).asReadOnlyBuffer();
+    static Stream<ByteBuffer> earlierMarks() {
+        return EARLIER_MARKS.stream().map(StandardCharsets.US_ASCII::encode);
     }
 
     /** The checksum before the first record. */

@@ -1,6 +1,7 @@
 package io.omerta.node.store;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -11,30 +12,33 @@ import org.jspecify.annotations.Nullable;
  * @param goodBytes length of the file up to the end of the last intact entry
  * @param checksum with which the last intact entry ends
  * @param damage what is wrong with the bytes that follow, or null if there are none or an append was cut off there
- * @param isFirstVersion whether it has the mark of the first version
+ * @param isEarlierVersion whether it has the mark of an earlier version
  */
-record JournalScan(int entries, long goodBytes, int checksum, @Nullable String damage, boolean isFirstVersion) {
+record JournalScan(int entries, long goodBytes, int checksum, @Nullable String damage, boolean isEarlierVersion) {
     private static final int SECTOR_BYTES = 512;
 
     /** Reads as far as everything is right, and gives each entry away. */
     static JournalScan of(ByteBuffer file, Consumer<byte[]> taker) {
         int common = Math.min(JournalFormat.MARK_BYTES, file.remaining());
-        boolean isFirst = begins(file, JournalFormat.firstMark(), common);
-        if (!isFirst && !begins(file, JournalFormat.mark(), common)) {
+        Optional<ByteBuffer> earlier = JournalFormat.earlierMarks()
+                .filter(mark -> begins(file, mark, common))
+                .findFirst();
+        boolean isEarlier = earlier.isPresent();
+        if (!isEarlier && !begins(file, JournalFormat.mark(), common)) {
             return empty("this is no journal, or one of a later version");
         }
         if (common < JournalFormat.MARK_BYTES) {
             return empty(null);
         }
         int entries = 0;
-        int checksum = JournalFormat.seed(isFirst ? JournalFormat.firstMark() : JournalFormat.mark());
+        int checksum = JournalFormat.seed(earlier.orElseGet(JournalFormat::mark));
         int at = JournalFormat.MARK_BYTES;
         while (file.limit() - at >= JournalFormat.HEADER_BYTES) {
             int length = file.getInt(at);
             int header = file.getInt(at + Integer.BYTES);
             if (header != JournalFormat.lengthChecksum(checksum, length) || length < 0) {
                 return new JournalScan(
-                        entries, at, checksum, unwritten(file, at, "the length of an entry is not right"), isFirst);
+                        entries, at, checksum, unwritten(file, at, "the length of an entry is not right"), isEarlier);
             }
             int begin = at + JournalFormat.HEADER_BYTES;
             if (file.limit() - begin - JournalFormat.TRAILER_BYTES < length) {
@@ -44,14 +48,14 @@ record JournalScan(int entries, long goodBytes, int checksum, @Nullable String d
             file.get(begin, entry);
             int end = JournalFormat.checksum(header, ByteBuffer.wrap(entry));
             if (file.getInt(begin + length) != end) {
-                return new JournalScan(entries, at, checksum, "the content of an entry is not right", isFirst);
+                return new JournalScan(entries, at, checksum, "the content of an entry is not right", isEarlier);
             }
             taker.accept(entry);
             entries++;
             checksum = end;
             at = begin + length + JournalFormat.TRAILER_BYTES;
         }
-        return new JournalScan(entries, at, checksum, null, isFirst);
+        return new JournalScan(entries, at, checksum, null, isEarlier);
     }
 
     private static boolean begins(ByteBuffer file, ByteBuffer mark, int bytes) {

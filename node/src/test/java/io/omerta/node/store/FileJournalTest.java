@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FileJournalTest {
     /** Lengths at which something could go wrong: none, one, and such as look like the bytes of a length. */
@@ -206,11 +208,12 @@ class FileJournalTest {
         }
     }
 
-    /** Programs of the first version look for its mark, and change nothing in a file that has another one. */
-    @Test
-    void aJournalOfTheFirstVersionBecomesOneOfThisVersionWithTheSameEntries() throws IOException {
+    /** Earlier programs look for their marks, and change nothing in a file that has another one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"OMTJRNL1", "OMTJRNL2"})
+    void aJournalOfAnEarlierVersionBecomesOneOfThisVersionWithTheSameEntries(String mark) throws IOException {
         ByteArrayOutputStream first = new ByteArrayOutputStream();
-        first.write("OMTJRNL1".getBytes(StandardCharsets.US_ASCII));
+        first.write(mark.getBytes(StandardCharsets.US_ASCII));
         int checksum = JournalFormat.seed(ByteBuffer.wrap(first.toByteArray()));
         for (byte[] entry : ENTRIES) {
             ByteBuffer record = JournalFormat.record(checksum, entry);
@@ -222,8 +225,8 @@ class FileJournalTest {
         assertArrayEquals(first.toByteArray(), Files.readAllBytes(file()));
         List<byte[]> found = read(file());
         assertEquals(ENTRIES.size(), found.size());
-        assertBeginning(found, "of the first version");
-        assertEquals("OMTJRNL2", new String(Files.readAllBytes(file()), 0, 8, StandardCharsets.US_ASCII));
+        assertBeginning(found, mark);
+        assertEquals("OMTJRN03", new String(Files.readAllBytes(file()), 0, 8, StandardCharsets.US_ASCII));
         assertEquals(ENTRIES.size(), read(file()).size());
     }
 
