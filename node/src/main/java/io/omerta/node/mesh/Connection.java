@@ -126,6 +126,11 @@ final class Connection {
         return outbox.nextNumber();
     }
 
+    /** Which life of the peer it is with; negative before the first session. */
+    long incarnation() {
+        return sessions.incarnation();
+    }
+
     /** When the peer was last heard of. */
     long receivedAt() {
         return pulse.heardAt();

@@ -17,6 +17,7 @@ final class Connections {
 
     private final Backlog incoming = new Backlog(INCOMING_BYTES_MAX);
     private final Backlog outgoing = new Backlog(OUTGOING_BYTES_MAX);
+    private final Displaced displaced = new Displaced();
     private final MeshContext context;
     private final Agenda agenda;
     private final Function<PeerId, Connection> begin;
@@ -101,6 +102,7 @@ final class Connections {
 
     private void forget(Connection connection) {
         firstMessage = Math.max(firstMessage, connection.nextMessage());
+        displaced.add(connection);
         connection.giveWay();
         incoming.forget(connection.inbox);
         outgoing.forget(connection.outbox);
@@ -133,6 +135,7 @@ final class Connections {
             return;
         }
         connection.adopt(session, from, agenda.now());
+        displaced.remind(connection);
         wake(connection);
     }
 

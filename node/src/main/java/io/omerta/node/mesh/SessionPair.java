@@ -26,6 +26,10 @@ final class SessionPair {
         return current;
     }
 
+    long incarnation() {
+        return incarnation;
+    }
+
     /** Whether there was a session before. */
     boolean isAcquainted() {
         return incarnation >= 0;

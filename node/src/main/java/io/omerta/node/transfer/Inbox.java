@@ -29,13 +29,13 @@ public final class Inbox implements Box {
     private static final long ABANDONED_NANOS = 60_000_000_000L;
 
     private final int messageBytesMax;
-    private final SequenceWindow finished = new SequenceWindow(MESSAGES_KNOWN);
-    private final Map<Long, Partial> partials = new LinkedHashMap<>();
+        private final Map<Long, Partial> partials = new LinkedHashMap<>();
 
     /** Messages of which something came lately; each is reported twice, since acknowledgements get lost, too. */
     private final Set<Long> fresh = new LinkedHashSet<>();
 
     private final Set<Long> reported = new LinkedHashSet<>();
+    private SequenceWindow finished = new SequenceWindow(MESSAGES_KNOWN);
     private int heldBytes;
     private int unreportedPieces;
     private long firstUnreported;
@@ -160,6 +160,16 @@ public final class Inbox implements Box {
                 i.remove();
             }
         }
+    }
+
+    /** The numbers of the messages that were whole, for an inbox that takes the place of this one. */
+    public SequenceWindow givenOut() {
+        return finished;
+    }
+
+    /** Takes the place of an earlier inbox for the same life of the peer; before anything is received. */
+    public void goOnFrom(SequenceWindow givenOut) {
+        finished = givenOut;
     }
 
     /** Forgets everything: the peer has begun anew, and counts from 0 again. */

@@ -324,6 +324,36 @@ class MeshCoreTest {
         assertEquals(upTo(20), numbers(b));
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 20"})
+    void whatAPeerRepeatsAfterItHadToMakeRoomIsNotGivenOutAgain(boolean restarts, int later) {
+        MeshSettings two = new MeshSettings(List.of(), 0, 2, 16, 60, 30, 1452);
+        SimulatedNode a = SimulatedNode.at(network, 1, SimulatedNode.NETWORK, two);
+        SimulatedNode b = SimulatedNode.at(network, 2);
+        connect(b, a);
+        network.runFor(5 * SECOND);
+        network.swallow(datagram -> datagram.to().equals(b.address));
+        assertTrue(b.send(a, numbered(0, 4)));
+        network.runUntil(() -> a.received.size() == 1, SECOND);
+        network.plug(b.address, false);
+        network.runUntil(() -> !a.reaches(b), 50 * SECOND);
+        SimulatedNode c = SimulatedNode.at(network, 3);
+        connect(c, a);
+        connect(SimulatedNode.at(network, 4), a);
+        c.core.close(network.now());
+        network.swallow(datagram -> false);
+        network.plug(b.address, true);
+        // A new life counts from 0 again, and none of its messages is a repetition.
+        SimulatedNode back = restarts ? b.restarted().knows(a) : b;
+        back.core.networkChanged(network.now());
+        network.runUntil(() -> a.reaches(back) && back.reaches(a), 15 * SECOND);
+        for (int i = 1; i <= later; i++) {
+            assertTrue(back.send(a, numbered(i, 4)));
+        }
+        network.runFor(10 * SECOND);
+        assertEquals(upTo(1 + later), numbers(a));
+    }
+
     @Test
     void messagesThatWereGivenUpLeaveRoomWhileThePeerIsAway() {
         SimulatedNode a = SimulatedNode.at(network, 1);
