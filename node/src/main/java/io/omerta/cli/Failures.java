@@ -56,6 +56,7 @@ final class Failures {
     /** Whether an exception says what is wrong with what the user gave, and what to do. */
     private static boolean isForUsers(Throwable failure) {
         return failure instanceof InvalidInputException
+                || (failure instanceof FailedRun run && run.isBeyondLimit())
                 || failure instanceof NodeRefusedException
                 || failure instanceof InvalidConfigException
                 || failure instanceof InvalidIdentityException;

@@ -19,6 +19,7 @@ import io.omerta.sim.network.workload.SessionsSpec.Signing;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.ChoiceSchema;
+import io.omerta.sim.schema.Dimension;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
@@ -40,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 /** Declares the sessions workload. */
 final class SessionsSchema {
     private static final long THREE_HOURS_NANOS = 3 * 3_600_000_000_000L;
+
+    /** No block is from before 1970, and clocks show November 2023 when a run begins. */
+    private static final long OLDEST_NANOS = 19_675 * 86_400_000_000_000L;
 
     private static final Key<NodeSelector> CONSUMERS =
             Key.withDefault("consumers", SelectorSchema.NODES, "all", "Nodes that begin sessions by themselves.");
@@ -89,7 +93,7 @@ final class SessionsSchema {
             "balance", QuantitySchema.moneyAtLeast(0), "100 cr", "What every node owns when the run begins.");
     private static final Key<Long> AGE = Key.withDefault(
             "age",
-            QuantitySchema.durationAtLeast(THREE_HOURS_NANOS),
+            new QuantitySchema(Dimension.DURATION, THREE_HOURS_NANOS, OLDEST_NANOS, false),
             "120 d",
             "How long before the run every node came to be.");
 

@@ -48,6 +48,8 @@ public final class IdleSettings {
                 addLateMoves(payments, idle);
                 addLocksWithoutStamp(payments, idle);
             }
+        } else if (scenario.subject() instanceof Subject.Economy economy) {
+            idle.addAll(economy.study().idleSettings());
         }
         return idle;
     }

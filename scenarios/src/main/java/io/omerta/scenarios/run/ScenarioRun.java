@@ -162,13 +162,16 @@ public final class ScenarioRun {
     private List<String> warnings() {
         List<String> warnings = new ArrayList<>(IdleSettings.of(scenario));
         Map<String, List<String>> earlyEnds = new LinkedHashMap<>();
+        Map<String, List<ReplicationFindings>> findings = new LinkedHashMap<>();
         for (Part part : parts) {
+            findings.put(part.variant(), part.findings());
             warnings.addAll(IdleFaults.of(part.variant(), part.scenario(), part.findings()));
             List<String> undone =
                     part.findings().stream().map(ReplicationFindings::undone).toList();
             earlyEnds.put(part.variant(), EarlyEnds.of(part.scenario(), undone));
         }
         warnings.addAll(Warnings.once(earlyEnds, "variants"));
+        warnings.addAll(EqualVariants.warnings(findings));
         return warnings;
     }
 

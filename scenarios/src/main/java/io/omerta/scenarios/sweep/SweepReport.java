@@ -14,11 +14,13 @@ import io.omerta.sim.record.RunResult.Completion;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +61,11 @@ public final class SweepReport {
                         ? new SweepCharts(sweep, points)
                                 .of(report.known(metrics).values())
                         : List.of(),
-                Stream.of(scenario.report().notes(), Warnings.ofSwept(scenario), report.warnings())
+                Stream.of(
+                                scenario.report().notes(),
+                                Warnings.ofSwept(scenario),
+                                report.warnings(),
+                                complete ? report.idleAxes() : List.<String>of())
                         .flatMap(List::stream)
                         .toList(),
                 new Highlights(scenario.report().lead(), List.of()));
@@ -90,6 +96,30 @@ public final class SweepReport {
             byName.put(sweep.points().get(i).name(), points.get(i));
         }
         return Warnings.ofPoints(byName);
+    }
+
+    /** Of a sweep that has all its points. */
+    private List<String> idleAxes() {
+        return IntStream.range(0, sweep.axes().size())
+                .filter(this::isIdle)
+                .mapToObj(axis -> Warnings.note(sweep.axes().get(axis).key()
+                        + " has no effect: all its values give the same traces and metrics"))
+                .toList();
+    }
+
+    private boolean isIdle(int axis) {
+        Map<String, RunResult> firsts = new LinkedHashMap<>();
+        for (int i = 0; i < points.size(); i++) {
+            int[] others = sweep.positions(i);
+            others[axis] = 0;
+            RunResult point = points.get(i);
+            RunResult first = firsts.computeIfAbsent(Arrays.toString(others), any -> point);
+            if (!first.manifest().replicationTraces().equals(point.manifest().replicationTraces())
+                    || !first.metrics().equals(point.metrics())) {
+                return false;
+            }
+        }
+        return firsts.size() < points.size();
     }
 
     /** The metrics shown: those asked for, or all that any point has. */

@@ -103,12 +103,12 @@ public final class PrimitiveKernel implements EventKernel {
             return new IllegalArgumentException("event " + name + " from entity " + source + " to entity " + target
                     + " cannot be scheduled: entities are numbered from 0");
         }
-        String why = timeNanos > MAX_TIME_NANOS
-                ? "beyond the last time that can be scheduled, " + VirtualTime.format(MAX_TIME_NANOS)
-                        + "; a run has 146 years: shorten its times, or give it a duration"
-                : "before now, " + VirtualTime.format(now);
-        return new IllegalArgumentException(
-                "event " + name + " cannot be scheduled at " + VirtualTime.format(timeNanos) + ": that is " + why);
+        String refusal = "event " + name + " cannot be scheduled at " + VirtualTime.format(timeNanos) + ": that is ";
+        return timeNanos > MAX_TIME_NANOS
+                ? new BeyondLimit(refusal + "beyond the last time that can be scheduled, "
+                        + VirtualTime.format(MAX_TIME_NANOS)
+                        + "; a run has 146 years: shorten its times, or give it a duration")
+                : new IllegalArgumentException(refusal + "before now, " + VirtualTime.format(now));
     }
 
     @Override

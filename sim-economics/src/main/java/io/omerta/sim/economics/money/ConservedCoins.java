@@ -63,7 +63,7 @@ public final class ConservedCoins implements Coins {
         long price = Math.round(volume * MICROS);
         long missing = price - ledger.balance(account(consumer));
         if (missing > 0) {
-            asked = Math.addExact(asked, missing);
+            asked = Ledger.sum(asked, missing);
             if (missing > ledger.balance(Ledger.EXCHANGE)) {
                 return false;
             }

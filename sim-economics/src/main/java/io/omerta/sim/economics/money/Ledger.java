@@ -1,5 +1,6 @@
 package io.omerta.sim.economics.money;
 
+import io.omerta.sim.kernel.BeyondLimit;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ final class Ledger {
     }
 
     void mint(int account, long amountMicros) {
-        minted = Math.addExact(minted, amountMicros);
+        minted = sum(minted, amountMicros);
         enter(account, amountMicros);
     }
 
@@ -57,14 +58,24 @@ final class Ledger {
                     + amountMicros + " of which " + burntMicros + " are burnt");
         }
         balances[from] -= amountMicros;
-        left[from] = Math.addExact(left[from], amountMicros);
-        burnt = Math.addExact(burnt, burntMicros);
+        left[from] = sum(left[from], amountMicros);
+        burnt = sum(burnt, burntMicros);
         enter(to, amountMicros - burntMicros);
     }
 
     private void enter(int account, long amountMicros) {
-        balances[account] = Math.addExact(balances[account], amountMicros);
-        entered[account] = Math.addExact(entered[account], amountMicros);
+        balances[account] = sum(balances[account], amountMicros);
+        entered[account] = sum(entered[account], amountMicros);
+    }
+
+    /** Of two amounts that are not negative. The greatest long is refused too: it is what a greater number is rounded to. */
+    static long sum(long micros, long moreMicros) {
+        if (moreMicros >= Long.MAX_VALUE - micros) {
+            throw new BeyondLimit(
+                    "more than 9.2e12 coins were minted or have passed through one account, which cannot be counted;"
+                            + " lower economy.money.mint_factor or opening_stock");
+        }
+        return micros + moreMicros;
     }
 
     /** What does not balance, or null. */

@@ -61,6 +61,11 @@ public record SocietyStudy(
     }
 
     @Override
+    public List<String> idleSettings() {
+        return IdleConstants.of(this);
+    }
+
+    @Override
     public ReplicationModel model(EventKernel kernel, RandomStreams streams) {
         return new SocietyModel(this, kernel, streams);
     }

@@ -15,6 +15,11 @@ public interface EconomicStudy {
         return List.of();
     }
 
+    /** A sentence for each setting that it was given and will not read; the user is warned of them. */
+    default List<String> idleSettings() {
+        return List.of();
+    }
+
     /** The model of one replication; everything in it follows from this study and the streams. */
     ReplicationModel model(EventKernel kernel, RandomStreams streams);
 }

@@ -290,7 +290,8 @@ public final class PaymentsWorkload implements ReplicationModel {
     private void schedulePurchase(int peer, long after) {
         double perDay = spec.purchases().perDay();
         if (perDay > 0) {
-            dueSeconds[peer] += 1 + (long) (purchases.nextExponential() * DAY / perDay);
+            dueSeconds[peer] +=
+                    1 + (long) Math.min(purchases.nextExponential() * DAY / perDay, (double) spec.days() * DAY);
             long time = awake.up(peer, Math.max(dueSeconds[peer], after + 1), 1);
             if (time < spec.days() * DAY) {
                 at(time, purchaseType, peer, 0, 0);

@@ -90,6 +90,20 @@ final class PaymentsWorkloadTest {
         assertEquals(3000, run(sleepy, 1).get("payments.taken"), 5 * 55);
     }
 
+    @Test
+    void aRateTooLowForTheTimeBetweenPurchasesToBeCountedMeansNone() {
+        PaymentsSpec thrifty = new PaymentsSpec(
+                2,
+                new PaymentsSpec.Peers(0, 60 * CREDIT, 4, 0, 10_000 * CREDIT, false, new PaymentsSpec.Naps(8, 0, 0)),
+                new PaymentsSpec.News(30, false, 0, 0),
+                new PaymentsSpec.Purchases(1e-300, 1, 1),
+                NOBODY,
+                10_000,
+                Set.of());
+
+        assertEquals(0, run(thrifty, 1).get("payments.taken"));
+    }
+
     /** A third of them sleep from before such a lock until all is settled, and know nothing of it in the second in which they wake. */
     @Test
     void sleepersAcceptWhatWasEarnedByShortPurchases() {

@@ -1,0 +1,13 @@
+package io.omerta.sim.kernel;
+
+/**
+ * A scenario has led to a time or an amount that cannot be counted. That is no defect of the model: the message names the limit
+ * and what to change, and is all that the user is told.
+ */
+public final class BeyondLimit extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    public BeyondLimit(String message) {
+        super(message);
+    }
+}
