@@ -29,7 +29,7 @@ public final class Inbox implements Box {
     private static final long ABANDONED_NANOS = 60_000_000_000L;
 
     private final int messageBytesMax;
-        private final Map<Long, Partial> partials = new LinkedHashMap<>();
+    private final Map<Long, Partial> partials = new LinkedHashMap<>();
 
     /** Messages of which something came lately; each is reported twice, since acknowledgements get lost, too. */
     private final Set<Long> fresh = new LinkedHashSet<>();
