@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /** Gives the machines of a detached job all that is left to do, and sees to it that each is paid for without this node. */
 final class Handover {
     /** Half a minute and more: meters are asked every ten seconds, and those of a large job take a few more machines each time. */
-    static final int PATIENCE_TICKS = 70;
+    private static final int PATIENCE_TICKS = 70;
 
     private final TaskBook book;
     private final TaskScript script;

@@ -64,7 +64,7 @@ public final class Job implements AutoCloseable {
     private static final int REST_TICKS = 30;
     private static final int REST_DOUBLED_MAX = 5;
     private static final long PENNILESS_NANOS = 120_000_000_000L;
-    private static final int FAILURES_MAX = 5;
+    static final int FAILURES_MAX = 5;
     private static final int LINES_MAX = 500;
     private static final String ENDED_FILE = "ended";
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -148,7 +149,9 @@ class JobTest {
 
         start(2, waiting(), 2, Long.MAX_VALUE, true);
         awaitLine("no provider can be reached");
-        Thread.sleep(6_000); // for more failures than a machine is forgiven
+        fleet.unanswered.clear();
+        await(view -> fleet.unanswered.stream()
+                .anyMatch(machine -> Collections.frequency(fleet.unanswered, machine) > Job.FAILURES_MAX));
         fleet.isCutOff = false;
 
         assertEquals(

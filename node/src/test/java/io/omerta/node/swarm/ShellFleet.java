@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /** Providers whose machines are folders of this computer, with its shell. They can be killed. */
@@ -30,6 +32,9 @@ final class ShellFleet implements Fleet {
 
     /** Whether this node reaches nobody. */
     volatile boolean isCutOff;
+
+    /** The machine of each command that nobody answered. */
+    final Queue<String> unanswered = new ConcurrentLinkedQueue<>();
 
     /** Providers that alone cannot be reached. */
     final Set<PeerId> silent = ConcurrentHashMap.newKeySet();
@@ -150,6 +155,7 @@ final class ShellFleet implements Fleet {
         @Override
         public int run(String line, Reader reader) throws IOException {
             if (dead || interrupted || isSilent()) {
+                unanswered.add(id);
                 throw new IOException("nobody answers");
             }
             ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", line.replace("/tmp/omerta-", own + "/omerta-"))
