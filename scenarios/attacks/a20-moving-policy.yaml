@@ -20,9 +20,9 @@ variants:
   - {name: whales}
   - {name: hoards, set: {economy.script: hoarding}}
   - {name: decay, set: {economy.script: slow-degradation}}
-  - {name: whales-published, set: {economy.rules: {base: connected, levers: inert, governance: controller}}}
-  - {name: hoards-published, set: {economy.script: hoarding, economy.rules: {base: connected, levers: inert, governance: controller}}}
-  - {name: decay-published, set: {economy.script: slow-degradation, economy.rules: {base: connected, levers: inert, governance: controller}}}
+  - {name: whales-published, set: {economy.rules: {base: connected, levers: inert, governance: controller}, economy.levers.transfer_k: 0.01}}
+  - {name: hoards-published, set: {economy.script: hoarding, economy.rules: {base: connected, levers: inert, governance: controller}, economy.levers.transfer_k: 0.01}}
+  - {name: decay-published, set: {economy.script: slow-degradation, economy.rules: {base: connected, levers: inert, governance: controller}, economy.levers.transfer_k: 0.01}}
 attack:
   id: A20
   retired: >-

@@ -3,12 +3,13 @@ schema_version: 1
 name: connecting
 title: From the published economy to a connected one, rule by rule
 description: |
-  The same attack under the published rules, and then with one more rule replaced in each variant, until all are connected.
+  The same attack under the published rules, and then with more rules replaced in each variant, until all are connected.
   What an attack returns is measured against the same machines with the same luck, which sell as much honestly, to consumers
   and as well as they can: attack.return is above 0 where attacking pays. It counts coins at what they can be sold for, so
   that those of a name that nobody trusts are worth little. Two rules have no effect on this attack, which does no bad work
   and knows one town only: what becomes of losses that trust does not cover is shown by Sybils who also sell badly, and whose
-  experience counts by attackers who cheat in another town.
+  experience counts by attackers who cheat in another town. From "hoarding" on only trade with others earns trust, so the ring
+  has none to lend weight to its praise; what the rule of testimony does is shown by "praise", beside "transfers".
 replications: 30
 economy:
   type: society
@@ -24,6 +25,7 @@ variants:
   - {name: coins, set: {economy.rules: {age: derates, clusters: isolation, coins: conserved}}}
   - {name: levers, set: {economy.rules: {age: derates, clusters: isolation, coins: conserved, levers: wired}}}
   - {name: transfers, set: {economy.rules: {age: derates, clusters: isolation, coins: conserved, levers: wired, transfer_burn: rises-with-lever, amount_burn: cumulative}}}
+  - {name: praise, set: {economy.rules: {age: derates, clusters: isolation, coins: conserved, levers: wired, transfer_burn: rises-with-lever, amount_burn: cumulative, testimony: weightiest-accusation}}}
   - {name: hoarding, set: {economy.rules: {base: connected, governance: controller, testimony: adds-up, liability: forgiven, views: shared}}}
   - {name: testimony, set: {economy.rules: {base: connected, governance: controller, liability: forgiven, views: shared}}}
   - {name: liability, set: {economy.rules: {base: connected, governance: controller, views: shared}}}
@@ -39,7 +41,8 @@ variants:
 expect:
   - {id: derating-alone-makes-it-pay, variant: age, metric: attack.return, at_least: 0}
   - {id: conserving-coins-makes-it-a-loss, variant: coins, metric: attack.return, at_most: 0}
-  - {id: praise-earns-nothing, variant: testimony, metric: trust.mean.attacker, at_most: 28}
+  - {id: praise-adds-up, variant: transfers, metric: trust.mean.attacker, at_least: 30}
+  - {id: praise-earns-nothing, variant: praise, metric: trust.mean.attacker, at_most: 28}
   - {id: governed-economy-ends-their-trust, variant: hoarding, metric: trust.mean.attacker, at_most: 1}
   - {id: connected, variant: connected, metric: attack.return, at_most: 0}
   - {id: honest-gain, variant: connected, metric: attack.honest_wealth.ratio, at_least: 1}

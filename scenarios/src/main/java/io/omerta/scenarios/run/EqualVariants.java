@@ -20,8 +20,8 @@ final class EqualVariants {
                 alike.computeIfAbsent(results(own), any -> new ArrayList<>()).add(variant));
         return alike.values().stream()
                 .filter(names -> names.size() > 1)
-                .map(names -> Warnings.note("what the variants " + String.join(", ", names)
-                        + " differ in has no effect: they have the same traces and metrics"))
+                .map(names -> Warnings.note("the variants " + String.join(", ", names)
+                        + " have the same traces and metrics: the run shows nothing of what they differ in"))
                 .toList();
     }
 

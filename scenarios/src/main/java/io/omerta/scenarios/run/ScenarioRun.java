@@ -171,7 +171,9 @@ public final class ScenarioRun {
             earlyEnds.put(part.variant(), EarlyEnds.of(part.scenario(), undone));
         }
         warnings.addAll(Warnings.once(earlyEnds, "variants"));
-        warnings.addAll(EqualVariants.warnings(findings));
+        if (scenario.attack() == null) { // attacks are meant to fail alike, and their controls must differ
+            warnings.addAll(EqualVariants.warnings(findings));
+        }
         return warnings;
     }
 

@@ -3,10 +3,12 @@ package io.omerta.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.sweep.SweepReport;
 import io.omerta.sim.record.RunResult;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -92,8 +94,17 @@ class IdleStudySettingsTest {
 
         assertEquals(
                 List.of(
-                        "Warning: what the variants a, c differ in has no effect: they have the same traces and metrics"),
+                        "Warning: the variants a, c have the same traces and metrics: the run shows nothing of what they differ in"),
                 warnings(outcome));
+    }
+
+    @Test
+    void attacksThatFailAlikeAreNot() {
+        RunOutcome outcome = Runs.run(
+                ScenarioLoader.load(Path.of("attacks", "s07-one-lock-for-many.yaml"), List.of("replications=1")));
+
+        assertEquals(outcome.traces().get(0).trace(), outcome.traces().get(1).trace());
+        assertEquals(List.of(), warnings(outcome));
     }
 
     @Test
