@@ -15,6 +15,7 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.QueueKind;
 import io.omerta.sim.kernel.ReferenceKernel;
+import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
@@ -39,6 +40,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class ShippedScenariosTest {
     private static final int NODES = 60;
     private static final long MOST_EVENTS = 300_000;
+
+    /** A payment is a few events: with fewer, it takes many replications until enough has happened. */
+    private static final int MANY_MOVES = 20;
 
     @TestFactory
     @Execution(ExecutionMode.CONCURRENT)
@@ -118,7 +122,7 @@ class ShippedScenariosTest {
         Scenario scenario = ScenarioLoader.load(file, List.of());
         if (scenario.subject() instanceof Subject.Economy economy) {
             return switch (economy.study().type()) {
-                case "society" -> List.of("economy.days=150", "replications=2");
+                case "society" -> List.of("economy.days=150", "replications=" + Math.min(2, scenario.replications()));
                 case "cloud-impact", "cloud-sweep" -> List.of("economy.hours=60", "replications=2");
                 case "reliability-market", "reliability-premium", "reliability-equilibrium" -> List.of(
                         "economy.rounds=1", "replications=2");
@@ -153,10 +157,10 @@ class ShippedScenariosTest {
     }
 
     private static List<String> scalingOfModel(Scenario scenario, String type) {
-        if (type.equals("payments")) {
+        if (scenario.mesh().workload() instanceof PaymentsSpec payments) {
             return scenario.mesh().network().nodes().count() > NODES
                     ? List.of("network.nodes=" + NODES, "replications=2", "workload.days=10")
-                    : List.of("replications=20"); // a payment is a few events
+                    : List.of(payments.attack().moves().size() < MANY_MOVES ? "replications=20" : "replications=2");
         }
         String time = type.equals("mempool") ? "duration=3 d" : "replications=1";
         return scenario.mesh().network().nodes().count() > NODES
