@@ -62,7 +62,7 @@ final class FoundFile {
         terminal.out().println("          " + least.violation().measured());
         terminal.out()
                 .println("minimal   " + size(least) + ", " + (hunted > 0 ? "found after " + hunted + " runs and " : "")
-                        + "made small by " + runs);
+                        + "made small by " + runs + (hunted > 0 ? "" : " runs"));
         terminal.out().println("replay    " + ProgramCall.text() + " run " + file);
         terminal.out().println("trace     " + trace);
     }

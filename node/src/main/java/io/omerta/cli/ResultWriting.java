@@ -12,8 +12,13 @@ final class ResultWriting implements AutoCloseable {
     /** Of the process, as signals are. */
     private static final AtomicInteger UNDER_WAY = new AtomicInteger();
 
-    ResultWriting(Consumer<String> say, int replications) {
+    /** Without a word: for work that shows its own progress. */
+    ResultWriting() {
         UNDER_WAY.incrementAndGet();
+    }
+
+    ResultWriting(Consumer<String> say, int replications) {
+        this();
         if (replications >= ANNOUNCED_FROM) {
             say.accept(String.format(Locale.ROOT, "writing the results of %,d replications", replications));
         }

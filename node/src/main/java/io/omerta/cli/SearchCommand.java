@@ -207,7 +207,7 @@ final class SearchCommand implements Callable<Integer> {
                 scenarioOptions.load(changes),
                 scenarioOptions.variant() + " " + ProgramIdentity.of(build));
         // That last run is not cancelled: all that was tried would be lost with it.
-        try (ResultWriting writing = new ResultWriting(progress::println, 0)) {
+        try (ResultWriting writing = new ResultWriting()) {
             RunOutcome outcome = run(changes, "", build, progress, new CancellationToken());
             RunOutcome whole = outcome.with(SearchReport.of(outcome.result(), search, found));
             tries.write(directory.draft(), found);
