@@ -69,8 +69,12 @@ final class SensitivityReport {
     private List<String> notes(boolean complete) {
         List<String> notes = new ArrayList<>(scenario.report().notes());
         notes.addAll(Warnings.ofSwept(scenario));
-        // Every point of a design sets every key.
-        notes.addAll(IdleSettings.of(sweep.points().get(0).scenario()));
+        // Every point sets every key, but maybe to its default. After as many points as there are keys, each has moved.
+        IntStream.of(0, sensitivity.factors().size())
+                .mapToObj(point -> IdleSettings.of(sweep.points().get(point).scenario()))
+                .flatMap(List::stream)
+                .distinct()
+                .forEach(notes::add);
         runs.stream()
                 .filter(run -> !run.undone().isEmpty())
                 .findFirst()

@@ -85,6 +85,21 @@ class IdleStudySettingsTest {
         assertNotEquals(Runs.metrics(society(rules, beside)), Runs.metrics(used));
     }
 
+    /** With two levels, the first point of one of these designs has the default. */
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 2"})
+    void aFactorOfADesignThatTheRulesDoNotRead(int from, int to) {
+        Scenario scenario = Runs.scenario(
+                SOCIETY,
+                "sweep={method: morris, trajectories: 2, levels: 2, metrics: [trust.mean], factors: [{key: economy.money.mint_factor,"
+                        + " from: " + from + ", to: " + to + "}]}");
+
+        assertEquals(
+                List.of(
+                        "Warning: economy.money.mint_factor has no effect: it needs \"coins: conserved\" in economy.rules"),
+                Warnings.in(StudiesWithGapsTest.design(scenario)));
+    }
+
     @Test
     void variantsThatRunAlikeAreNamed() {
         RunOutcome outcome = Runs.run(Runs.scenario(

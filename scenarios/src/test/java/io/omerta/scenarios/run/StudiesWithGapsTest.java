@@ -94,10 +94,13 @@ class StudiesWithGapsTest {
     }
 
     private static RunResult design(String method, String metric, String... overrides) {
-        Scenario scenario = Runs.scenario(
+        return design(Runs.scenario(
                 RUMOUR + "sweep: {method: " + method + ", metrics: [" + metric + "],"
                         + " factors: [{key: workload.fanout, from: 1, to: 8, whole: true}]}\n",
-                overrides);
+                overrides));
+    }
+
+    static RunResult design(Scenario scenario) {
         Sweep sweep = Objects.requireNonNull(scenario.sweep());
         DesignPlan plan = new DesignPlan(scenario, sweep);
         RunContext context = Runs.context(new CancellationToken(), variant -> ScenarioReplication.UNWATCHED);
