@@ -66,7 +66,7 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
         double last = last(chart);
         double still = Double.isNaN(extent.end()) ? moving(chart) * ROOM : extent.end();
         boolean cut = !chart.x().logarithmic()
-                && still > 0
+                && still > ROOM * Math.max(0, first(chart)) // else no line moves at all
                 && still < (Double.isNaN(extent.end()) ? WORTH_CUTTING : 1) * last;
         return new Curves(
                 drawn,
@@ -171,6 +171,14 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
             }
         }
         return end;
+    }
+
+    private static double first(Chart.Lines chart) {
+        return chart.series().stream()
+                .filter(series -> series.x().length > 0)
+                .mapToDouble(series -> series.x()[0])
+                .min()
+                .orElse(0);
     }
 
     private static double last(Chart.Lines chart) {

@@ -39,6 +39,8 @@ public final class ReportPage {
     /** More variants than these beside a figure would be longer than the figure. */
     private static final int ROWS_BESIDE_FIGURE_MAX = 15;
 
+    private static final int WARNINGS_AHEAD_MAX = 3;
+
     private static final int LEADING_MAX = 3;
 
     /** More quantities side by side are folded up. */
@@ -156,7 +158,20 @@ public final class ReportPage {
             html.element("p", answer.sentence(), "class", "answer").raw("\n");
         }
         outcome();
+        warnings();
         html.closeLine();
+    }
+
+    /** Before the figures, which may mean less than they seem to. */
+    private void warnings() {
+        List<String> warnings = result.warnings();
+        warnings.stream().limit(WARNINGS_AHEAD_MAX).forEach(warning -> html.element("p", warning, "class", "warning")
+                .raw("\n"));
+        if (warnings.size() > WARNINGS_AHEAD_MAX) {
+            html.open("p", "class", "warning");
+            html.element("a", warnings.size() - WARNINGS_AHEAD_MAX + " more in the notes", "href", "#notes")
+                    .closeLine();
+        }
     }
 
     private void outcome() {

@@ -51,6 +51,14 @@ final class CurvesTest {
     }
 
     @Test
+    void aLineThatNeverMovesIsDrawnWholeWhereverItBegins() {
+        Curves curves = Curves.of(chart(Chart.Series.line("a", new double[] {0.5, 1, 2}, new double[] {7, 7, 7})));
+
+        assertTrue(Double.isNaN(curves.end()));
+        assertEquals(List.of(), curves.remarks());
+    }
+
+    @Test
     void aSeriesHasItsColourInEveryChart() {
         Chart first = chart(rising("x", 90), rising("a", 50), rising("b", 20));
         Chart second = chart(rising("b", 90), rising("y", 20), rising("a", 40));

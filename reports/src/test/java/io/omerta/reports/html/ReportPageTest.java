@@ -272,7 +272,24 @@ final class ReportPageTest {
         assertTrue(html.contains("<summary>9 in all</summary><ul><li>a</li>"));
     }
 
+    @Test
+    void warningsStandBeforeTheFigures() {
+        List<String> notes = List.of("Plain.", "Warning: <a>", "Warning: b", "Warning: c", "Warning: d", "Warning: e");
+
+        String html = page(with(List.of(), notes));
+
+        String header = html.substring(html.indexOf("<header>"), html.indexOf("</header>"));
+        assertTrue(header.contains("Warning: &lt;a&gt;") && header.contains("Warning: c"), header);
+        assertTrue(header.contains("<a href=\"#notes\">2 more in the notes</a>"), header);
+        assertFalse(header.contains("Plain.") || header.contains("Warning: d"), header);
+        assertTrue(html.contains("<li>Warning: e</li>"));
+    }
+
     private static RunResult withTable(Table table) {
+        return with(List.of(table), hostile("text").notes());
+    }
+
+    private static RunResult with(List<Table> tables, List<String> notes) {
         RunResult result = hostile("text");
         return new RunResult(
                 result.scenario(),
@@ -283,9 +300,9 @@ final class ReportPageTest {
                 result.resolvedScenario(),
                 result.verdicts(),
                 result.metrics(),
-                List.of(table),
+                tables,
                 result.charts(),
-                result.notes());
+                notes);
     }
 
     @Test

@@ -9,8 +9,6 @@ import java.util.Map;
 
 /** The notes of a result that say what its verdicts do not cover. Summaries print them, and sweeps and suites pass them on. */
 public final class Warnings {
-    private static final String PREFIX = "Warning: ";
-
     /** More places are counted, not named. */
     private static final int NAMES_MAX = 3;
 
@@ -21,12 +19,12 @@ public final class Warnings {
 
     /** The note that warns of something. */
     public static String note(String sentence) {
-        return PREFIX + sentence;
+        return RunResult.WARNING + sentence;
     }
 
     /** Those among the notes of a result. */
     public static List<String> in(RunResult result) {
-        return result.notes().stream().filter(note -> note.startsWith(PREFIX)).toList();
+        return result.warnings();
     }
 
     /** Those of a result that is one of several, each with the name of its scenario. */
@@ -74,6 +72,8 @@ public final class Warnings {
     }
 
     private static List<String> sentences(RunResult result) {
-        return in(result).stream().map(note -> note.substring(PREFIX.length())).toList();
+        return in(result).stream()
+                .map(note -> note.substring(RunResult.WARNING.length()))
+                .toList();
     }
 }

@@ -34,6 +34,9 @@ public record RunResult(
         List<Chart> charts,
         List<String> notes,
         Highlights highlights) {
+    /** What a note begins with that says what the results do not cover. */
+    public static final String WARNING = "Warning: ";
+
     public RunResult {
         verdicts = List.copyOf(verdicts);
         metrics = List.copyOf(metrics);
@@ -68,6 +71,11 @@ public record RunResult(
                 charts,
                 notes,
                 Highlights.NONE);
+    }
+
+    /** The notes that begin with {@link #WARNING}. */
+    public List<String> warnings() {
+        return notes.stream().filter(note -> note.startsWith(WARNING)).toList();
     }
 
     /** Whether every replication ran to its end. */
