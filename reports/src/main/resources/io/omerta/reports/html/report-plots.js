@@ -103,6 +103,10 @@ var plots = {
     const whole = (values) => values.every((value) => value === null || Number.isInteger(value));
     const axis = { stroke: tools.colour("--soft"), grid: { stroke: tools.colour("--rule"), width: 1 }, ticks: { stroke: tools.colour("--rule") }, font: "13px system-ui", labelFont: "14px system-ui", labelSize: 22 };
     const tick = (_, at) => at.map((value) => (value === null ? "" : tools.tick.format(value)));
+    const ruler = /** @type {!HTMLCanvasElement} */ (tools.element("canvas")).getContext("2d");
+    ruler.font = axis.font;
+    const widest = (labels) => Math.max(0, ...(labels || []).map((label) => Math.ceil(ruler.measureText(label || "").width)));
+    const across = widest([xs[0], xs[xs.length - 1]].map((value) => tools.number.format(value)));
     const steps = (values, log) => (!log && whole(values) ? { incrs: plots.whole } : {});
     // Above the axis there is room for a label of any length.
     live.append(tools.element("p", (look.missing ? "not: " : "") + data.y.label, "axis"));
@@ -113,13 +117,14 @@ var plots = {
         width,
         height: part.height || Math.round(Math.min(430, Math.max(230, width * 0.52))),
         legend: { show: false },
+        padding: [null, Math.max(25, across / 2 + 8), null, null],
         scales: {
           x: { time: false, distr: data.x.log ? 3 : 1 },
           y: look.log ? { distr: 3 } : { range: (_, low, high) => plots.range(data, low, high) },
         },
         axes: [
-          { ...axis, ...steps(xs, data.x.log), label: data.x.label, values: tick },
-          { ...axis, ...steps(lines.flatMap((line) => line.y), look.log), values: tick, size: 58 },
+          { ...axis, ...steps(xs, data.x.log), label: data.x.label, values: tick, ...(data.x.log ? {} : { space: Math.max(50, across + 16) }) },
+          { ...axis, ...steps(lines.flatMap((line) => line.y), look.log), values: tick, size: (_, labels) => Math.max(58, widest(labels) + 18) },
         ],
         series,
         bands,

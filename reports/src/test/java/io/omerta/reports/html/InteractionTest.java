@@ -97,6 +97,34 @@ final class InteractionTest {
                         folder));
     }
 
+    /** A number that has lost its first digits is read as another one. */
+    @Test
+    void longNumbersAtTheAxesAreWholeAndApart(@TempDir Path folder) throws Exception {
+        double[] large = {0, 1e9, 2e9, 3e9, 4e9};
+        Chart chart = new Chart.Lines(
+                "reached",
+                "Large",
+                "",
+                Chart.Axis.linear("coins", ""),
+                Chart.Axis.linear("coins", ""),
+                List.of(Chart.Series.line("a", large, large)),
+                false);
+        assertEquals(
+                List.of("2 ends", "0 cut", "0 touch"),
+                said(
+                        with(List.of(chart)),
+                        "const figure = await shown(document.querySelector('figure')); figure.style.width = '520px';"
+                                + "button(figure, 'log').click(); await frame(); await frame();"
+                                + "const drawn = new Map(); CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {"
+                                + " const size = this.measureText(text); drawn.set(x + ' ' + y, {text, y, room: this.canvas.width,"
+                                + " left: x - size.actualBoundingBoxLeft, right: x + size.actualBoundingBoxRight}); };"
+                                + "button(figure, 'log').click(); await frame(); const all = [...drawn.values()];"
+                                + "say(all.filter(a => a.text === '4,000,000,000').length + ' ends');"
+                                + "say(all.filter(a => a.left < 0 || a.right > a.room).length + ' cut');"
+                                + "say(all.filter(a => all.some(b => a.y === b.y && a.left < b.left && b.left < a.right)).length + ' touch');",
+                        folder));
+    }
+
     @Test
     void aFigureTellsItsValuesToPointerAndKeys(@TempDir Path folder) throws Exception {
         assertEquals(
