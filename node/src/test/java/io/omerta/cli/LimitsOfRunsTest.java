@@ -25,7 +25,6 @@ class LimitsOfRunsTest {
             economics/double-spend-race | economy.between_regions=400 d | a run has 146 years
             economics/metropolis | economy.money.mint_factor=1e12 | lower economy.money.mint_factor
             economics/metropolis | economy.money={mint_factor: 0, opening_stock: 1e300} | or opening_stock
-            economics/metropolis | economy.trust.age_tau_days=1e300 | at most 10000000
             protocol/happy-path | workload.age=19676 d | at most 19675 d
             """)
     void oneMessageNamesTheLimit(String scenario, String changes, String told) {

@@ -7,7 +7,9 @@ public enum AgeRule {
         @Override
         double added(TrustParameters parameters, int ageDays, boolean provided) {
             double tau = parameters.ageTau();
-            double days = ageDays - (1 - StrictMath.exp(-ageDays / tau)) / (1 - StrictMath.exp(-1 / tau));
+            double days = tau <= TAU_BY_EXP_MAX
+                    ? ageDays - (1 - StrictMath.exp(-ageDays / tau)) / (1 - StrictMath.exp(-1 / tau))
+                    : Math.max(0, ageDays - StrictMath.expm1(-ageDays / tau) / StrictMath.expm1(-1 / tau));
             return parameters.ageRate() * days * (provided ? 1 : IDLE_FACTOR);
         }
 
@@ -51,6 +53,9 @@ public enum AgeRule {
     };
 
     private static final double IDLE_FACTOR = 0.5;
+
+    /** Days. Up to here stored runs rest on how 1 - exp(x) is rounded; beyond, the rounding would be all that is left. */
+    private static final double TAU_BY_EXP_MAX = 1e7;
 
     /** The age that counts, days. */
     int days(TrustRecord record, int identity) {

@@ -9,9 +9,6 @@ import java.util.List;
 
 /** Declares the constants of trust and of accusations; the defaults are those of the published programs. */
 public final class TrustSchema {
-    /** Beyond it, what age adds is lost in the rounding of exp(-1 / tau). */
-    private static final double AGE_TAU_DAYS_MAX = 1e7;
-
     private static final Key<Double> AGE_RATE = Key.withDefault(
             "age_rate",
             new NumberSchema(Range.atLeast(0)),
@@ -19,7 +16,7 @@ public final class TrustSchema {
             "Trust that a day of age adds in the long run, where age adds.");
     private static final Key<Double> AGE_TAU_DAYS = Key.withDefault(
             "age_tau_days",
-            new NumberSchema(new Range(0, false, AGE_TAU_DAYS_MAX, true)),
+            new NumberSchema(Range.above(0)),
             "30",
             "How long an identity takes to come near that rate, days.");
     private static final Key<Double> AGE_MATURITY_DAYS = Key.withDefault(
