@@ -9,7 +9,6 @@ import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.TraceHash;
 import io.omerta.scenarios.run.UnmeasuredMetric;
-import io.omerta.scenarios.run.Warnings;
 import io.omerta.scenarios.suite.AttackRecord;
 import io.omerta.scenarios.suite.AttackResult;
 import io.omerta.scenarios.suite.AttackSuite;
@@ -141,7 +140,7 @@ final class AttackSuiteRun {
                 print(verdict, attacked, entry);
             }
         }
-        Warnings.in(attacked.member().outcome().result()).forEach(warning -> out.println(MARGIN + warning));
+        attacked.member().outcome().result().warnings().forEach(warning -> out.println(MARGIN + warning));
     }
 
     private void print(Verdict verdict, Attacked attacked, Entry entry) {

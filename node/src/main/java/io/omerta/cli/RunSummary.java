@@ -8,7 +8,6 @@ import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.run.CoverageTable;
 import io.omerta.scenarios.run.FigureChecks;
 import io.omerta.scenarios.run.SwarmTable;
-import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
@@ -44,7 +43,7 @@ final class RunSummary {
                 .print(result.verdicts().stream()
                         .filter(verdict -> verdict.outcome() != Outcome.HELD || !FigureChecks.isFigure(verdict))
                         .toList());
-        Warnings.in(result).forEach(note -> terminal.out().println("  " + note));
+        result.warnings().forEach(note -> terminal.out().println("  " + note));
         terminal.out().println("");
         terminal.out().println("report  " + directory.resolve("index.html"));
         terminal.out().println("trace   " + result.manifest().traceSha256());

@@ -22,11 +22,6 @@ public final class Warnings {
         return RunResult.WARNING + sentence;
     }
 
-    /** Those among the notes of a result. */
-    public static List<String> in(RunResult result) {
-        return result.warnings();
-    }
-
     /** Those of a result that is one of several, each with the name of its scenario. */
     public static List<String> named(RunResult result) {
         return sentences(result).stream()
@@ -72,7 +67,7 @@ public final class Warnings {
     }
 
     private static List<String> sentences(RunResult result) {
-        return in(result).stream()
+        return result.warnings().stream()
                 .map(note -> note.substring(RunResult.WARNING.length()))
                 .toList();
     }

@@ -36,10 +36,10 @@ class EarlyEndsTest {
                     """)
     void aRunThatIsCutSaysWhatIsMissing(String subject, String duration, String missing) {
         String text = (subject.startsWith("economy") ? HEAD : MESH) + subject + "\n";
-        List<String> warnings = Warnings.in(run(text, "duration=" + duration));
+        List<String> warnings = run(text, "duration=" + duration).warnings();
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).contains("the run ended without " + missing + ";"), warnings::toString);
-        assertEquals(List.of(), Warnings.in(run(text, "duration=30 d")));
+        assertEquals(List.of(), run(text, "duration=30 d").warnings());
     }
 
     @Test
@@ -61,7 +61,8 @@ class EarlyEndsTest {
         assertEquals(
                 List.of(
                         "Warning: in fanout-4, 2 of 2 replications ended early, the first without 9 of 20 rumours; the results are of the time until then (the duration is 10 s)"),
-                Warnings.in(run(Runs.GOSSIP_VARIANTS.replace("fanout: 4}", "fanout: 4, duration: 10 s}"))));
+                run(Runs.GOSSIP_VARIANTS.replace("fanout: 4}", "fanout: 4, duration: 10 s}"))
+                        .warnings());
     }
 
     /** Two of them keep each other company, and still both stop. */

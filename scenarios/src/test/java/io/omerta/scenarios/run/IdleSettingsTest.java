@@ -31,7 +31,7 @@ class IdleSettingsTest {
     }
 
     private static List<String> warnings(RunResult result) {
-        return Warnings.in(result);
+        return result.warnings();
     }
 
     private static String trace(RunResult result) {

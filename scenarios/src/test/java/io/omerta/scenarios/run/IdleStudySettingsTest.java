@@ -31,7 +31,7 @@ class IdleStudySettingsTest {
     }
 
     private static List<String> warnings(RunOutcome outcome) {
-        return Warnings.in(outcome.result());
+        return outcome.result().warnings();
     }
 
     /** Where it warns the metrics are as without the setting; with the rules that it names they change, and it does not warn. */
@@ -97,7 +97,7 @@ class IdleStudySettingsTest {
         assertEquals(
                 List.of(
                         "Warning: economy.money.mint_factor has no effect: it needs \"coins: conserved\" in economy.rules"),
-                Warnings.in(StudiesWithGapsTest.design(scenario)));
+                StudiesWithGapsTest.design(scenario).warnings());
     }
 
     @Test
@@ -144,7 +144,9 @@ class IdleStudySettingsTest {
 
         assertEquals(
                 List.of("Warning: kernel.queue has no effect: all its values give the same traces and metrics"),
-                Warnings.in(SweepReport.of(scenario, sweep, points, manifest)));
-        assertEquals(List.of(), Warnings.in(SweepReport.of(scenario, sweep, points.subList(0, 3), manifest)));
+                SweepReport.of(scenario, sweep, points, manifest).warnings());
+        assertEquals(
+                List.of(),
+                SweepReport.of(scenario, sweep, points.subList(0, 3), manifest).warnings());
     }
 }

@@ -129,7 +129,7 @@ class ProtocolScenariosTest {
                 """));
         assertEquals(3, Runs.metrics(outcome).get("sessions.paid"));
         assertEquals(1, Runs.metrics(outcome).get("locks.made"));
-        assertTrue(Warnings.in(outcome.result()).get(0).contains("no property is checked for the nodes of faults[0]"));
+        assertTrue(outcome.result().warnings().get(0).contains("no property is checked for the nodes of faults[0]"));
     }
 
     @Test

@@ -272,9 +272,8 @@ class SessionFindingsTest {
     @Test
     void tasksAndDaysThatAreLeftAreTold() {
         List<String> warnings =
-                new ArrayList<>(Warnings.in(run(2, JOB, "duration=2 min").result()));
-        warnings.addAll(
-                Warnings.in(run(1, "workload.per_day=0.3", "duration=36 h").result()));
+                new ArrayList<>(run(2, JOB, "duration=2 min").result().warnings());
+        warnings.addAll(run(1, "workload.per_day=0.3", "duration=36 h").result().warnings());
         assertTrue(warnings.toString().contains("without 2 of 2 tasks"), warnings::toString);
         assertTrue(warnings.toString().contains("without 28 of 30 days"), warnings::toString);
     }

@@ -44,6 +44,6 @@ class ShippedExpectationsTest {
                 result.verdicts().stream()
                         .filter(verdict -> verdict.outcome() != Outcome.HELD)
                         .toList());
-        assertEquals(List.of(), Warnings.in(result));
+        assertEquals(List.of(), result.warnings());
     }
 }

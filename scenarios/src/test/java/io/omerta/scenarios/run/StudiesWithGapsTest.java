@@ -39,7 +39,7 @@ class StudiesWithGapsTest {
     @ParameterizedTest
     @CsvSource({"'sobol, rows: 8', it has no indices", "morris, between the other points alone"})
     void aDesignWarnsOfPointsWithoutAValue(String method, String consequence) {
-        List<String> warnings = Warnings.in(design(method, "gossip.t90"));
+        List<String> warnings = design(method, "gossip.t90").warnings();
 
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).contains("gossip.t90 has no value at "), warnings.get(0));
@@ -48,10 +48,11 @@ class StudiesWithGapsTest {
 
     @Test
     void aDesignWarnsThatItJudgesNoExpectation() {
-        assertEquals(List.of(), Warnings.in(design("morris", "network.sent")));
+        assertEquals(List.of(), design("morris", "network.sent").warnings());
         assertEquals(
                 List.of("Warning: a sweep with a method judges no expectations, figures or attacks; a run does"),
-                Warnings.in(design("morris", "network.sent", "expect=[{metric: network.sent, at_most: 5}]")));
+                design("morris", "network.sent", "expect=[{metric: network.sent, at_most: 5}]")
+                        .warnings());
     }
 
     @Test

@@ -70,8 +70,9 @@ class WorkloadsUnderFaultsTest {
     void aRunInWhichNobodyIsLeftToMineSaysSo(String type) {
         assertEquals(
                 List.of("Warning: the run ended without 5 of 5 blocks; the results are of the time until then"),
-                Warnings.in(outcome("{type: " + type + ", blocks: 5}", "faults=[{type: crash, at: 0 s, nodes: all}]")
-                        .result()));
+                outcome("{type: " + type + ", blocks: 5}", "faults=[{type: crash, at: 0 s, nodes: all}]")
+                        .result()
+                        .warnings());
     }
 
     /** Else all forty would find one at the moment when they wake. */
