@@ -45,8 +45,11 @@ final class Handover {
         Map<String, List<Attempt>> dealt =
                 book.deal(lacking.stream().map(Fleet.Machine::id).toList());
         for (Fleet.Machine machine : lacking) {
-            int unused = machine.run(script.queue(dealt.getOrDefault(machine.id(), List.of())), output -> {});
-            haveTasks.add(machine.id());
+            List<Attempt> attempts = dealt.get(machine.id());
+            if (attempts != null) {
+                int unused = machine.run(script.queue(attempts), output -> {});
+                haveTasks.add(machine.id());
+            }
         }
     }
 

@@ -207,7 +207,11 @@ public final class Job implements AutoCloseable {
             placesAt = System.nanoTime() + (begun == 0 ? ticks(PLACES_TICKS) : 0);
         }
         if (order.away() && cannotGrow) {
-            handover.look(allMachines(), tick());
+            handover.look(
+                    allMachines().stream()
+                            .filter(machine -> silences.trouble(machine).isEmpty())
+                            .toList(),
+                    tick());
         }
     }
 
@@ -323,6 +327,11 @@ public final class Job implements AutoCloseable {
         try {
             boolean usable = true;
             while (usable && !closed && !unwanted) {
+                String why = silences.trouble(machine);
+                if (!why.isEmpty()) { // before it takes a task, which would pay for it with a try
+                    giveUp(machine, why);
+                    break;
+                }
                 Attempt attempt = book.next(machine.id());
                 if (attempt == null) {
                     break;
@@ -348,10 +357,7 @@ public final class Job implements AutoCloseable {
         while (!closed && !unwanted) {
             String why = silences.trouble(machine);
             if (!why.isEmpty() || failures >= FAILURES_MAX) {
-                synchronized (this) {
-                    rest(machine.provider());
-                }
-                lose(machine.id(), why.isEmpty() ? "it does not do what it is told" : why);
+                giveUp(machine, why.isEmpty() ? "it does not do what it is told" : why);
                 return false;
             }
             try {
@@ -391,6 +397,13 @@ public final class Job implements AutoCloseable {
         } catch (IOException e) {
             // The task is done; what is wrong with the machine shows at the next one.
         }
+    }
+
+    private void giveUp(Fleet.Machine machine, String why) throws IOException {
+        synchronized (this) {
+            rest(machine.provider());
+        }
+        lose(machine.id(), why);
     }
 
     private void lose(String machine, String why) throws IOException {

@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,9 @@ final class TaskBook implements Closeable {
 
     /** By machine, in the order in which they were begun. */
     private final Map<String, List<Attempt>> running = new LinkedHashMap<>();
+
+    /** Machines that were lost or found nothing to do: nobody would fetch a result from them. */
+    private final Set<String> gone = new HashSet<>();
 
     /** @param file of what has happened so far; made if it is missing */
     TaskBook(int count, int tries, Path file) throws IOException {
@@ -130,7 +135,7 @@ final class TaskBook implements Closeable {
         journal.flush();
     }
 
-    /** What a machine is to do next: first what it has begun already. Null if nothing waits. */
+    /** What a machine is to do next: first what it has begun already. Null if nothing waits; it is dealt nothing after that. */
     synchronized @Nullable Attempt next(String machine) throws IOException {
         List<Attempt> there = running.get(machine);
         if (there != null) {
@@ -138,15 +143,18 @@ final class TaskBook implements Closeable {
         }
         Integer task = waiting.peek();
         if (task == null) {
+            gone.add(machine);
             return null;
         }
         write("begun", task, machine, null);
         return begin(task, machine);
     }
 
-    /** Gives all that waits to some machines, to each as much as to the others. */
-    synchronized Map<String, List<Attempt>> deal(List<String> machines) throws IOException {
-        for (int i = 0; !waiting.isEmpty(); i++) {
+    /** Gives all that waits to those of some machines that are not gone, to each as much as to the others; tells what these have. */
+    synchronized Map<String, List<Attempt>> deal(List<String> among) throws IOException {
+        List<String> machines =
+                among.stream().filter(machine -> !gone.contains(machine)).toList();
+        for (int i = 0; !machines.isEmpty() && !waiting.isEmpty(); i++) {
             int task = waiting.peek();
             String machine = machines.get(i % machines.size());
             write("begun", task, machine, null);
@@ -165,6 +173,7 @@ final class TaskBook implements Closeable {
 
     /** A machine is gone: what it had begun is begun anew elsewhere, or given up if that was tried too often. */
     synchronized List<Attempt> lost(String machine) throws IOException {
+        gone.add(machine);
         List<Attempt> there = List.copyOf(running.getOrDefault(machine, List.of()));
         for (Attempt attempt : there) {
             boolean wasRunning = attempt.equals(there.get(0)); // the others waited there

@@ -89,6 +89,20 @@ class JobTest {
     }
 
     @Test
+    void aMachineThatIsLostBetweenTwoTasksCostsNoTaskATry() throws Exception {
+        for (int provider = 1; provider <= 3; provider++) {
+            fleet.add(provider, 1);
+            fleet.dying.add(ShellFleet.peer(provider));
+        }
+        start(3, noting("0"), 1, Long.MAX_VALUE, false);
+
+        Job.View view = await(now -> now.state() == Job.State.DONE);
+
+        assertEquals(List.of(1, 1, 1), view.ends().stream().map(TaskEnd::begun).toList());
+        assertTrue(view.lines().contains("the machine m0 is lost: its provider is dead"), "" + view.lines());
+    }
+
+    @Test
     void aJobGoesOnWhereItWasAfterACrashOfItsNode() throws Exception {
         fleet.add(1, 2);
         start(6, noting("0.3"), 2, Long.MAX_VALUE, false);
@@ -171,6 +185,21 @@ class JobTest {
         await(Job.View::isAlone);
         assertEquals(Set.of("m0", "m1"), fleet.left);
         assertEquals("m1", finished().ends().get(0).machine());
+    }
+
+    @Test
+    void aMachineThatIsBeingGivenBackIsDealtNothing() throws Exception {
+        fleet.add(1, 1);
+        start(1, waiting(), 1, Long.MAX_VALUE, true);
+        await(Job.View::isAlone);
+        fleet.add(2, 1);
+        fleet.releaseMillis = 20 * TICK_MILLIS;
+
+        fleet.kill(1);
+
+        awaitLine("m0 is lost");
+        TaskEnd end = finished().ends().get(0);
+        assertEquals(List.of("m1", 2), List.of(end.machine(), end.begun()));
     }
 
     @ParameterizedTest

@@ -39,6 +39,12 @@ final class ShellFleet implements Fleet {
     /** Providers that alone cannot be reached. */
     final Set<PeerId> silent = ConcurrentHashMap.newKeySet();
 
+    /** Providers that die as soon as they have handed over a result. */
+    final Set<PeerId> dying = ConcurrentHashMap.newKeySet();
+
+    /** How long it takes to give a machine back. */
+    volatile long releaseMillis;
+
     /** The machines that were told to go on alone, and what comes of it where they do not. */
     final Set<String> left = ConcurrentHashMap.newKeySet();
 
@@ -66,10 +72,12 @@ final class ShellFleet implements Fleet {
 
     /** Kills a provider with everything that runs there. */
     synchronized void kill(int provider) {
-        providers.get(peer(provider)).dead = true;
-        machines.stream()
-                .filter(machine -> machine.provider.equals(peer(provider)))
-                .forEach(ShellMachine::die);
+        kill(peer(provider));
+    }
+
+    private synchronized void kill(PeerId provider) {
+        providers.get(provider).dead = true;
+        machines.stream().filter(machine -> machine.provider.equals(provider)).forEach(ShellMachine::die);
     }
 
     /** Lets the machines that were rented be found again, as after a restart of the node. */
@@ -171,6 +179,9 @@ final class ShellFleet implements Fleet {
                 if (dead || interrupted) {
                     throw new IOException("the connection broke");
                 }
+                if (line.contains("/code") && dying.contains(provider)) {
+                    kill(provider);
+                }
                 return exitCode;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -205,6 +216,11 @@ final class ShellFleet implements Fleet {
 
         @Override
         public void release() {
+            try {
+                Thread.sleep(releaseMillis);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
             synchronized (ShellFleet.this) {
                 if (!released) {
                     released = true;
