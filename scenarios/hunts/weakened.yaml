@@ -4,7 +4,8 @@ name: weakened
 title: Ten rules that nobody misses until somebody attacks
 description: |
   Each variant takes one rule out of the protocol, and ordinary runs hardly show it: sessions are locked, attested and paid as
-  ever. "omerta hunt" looks for a way to exploit each of them; by the shipped rules, the last variant, it should find none.
+  ever. "omerta hunt" looks for a way to exploit each of them; by the shipped rules, the last variant, it should find
+  nothing but the weaknesses of version 1 that scenarios/docs/guarantees.md lists.
 replications: 3
 network: {preset: omerta, nodes: 12, loss: off}
 workload:

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An adversary against a scenario: tries what {@link HuntSpace} allows until a property is violated. What he tries next follows
- * from what was rare in the runs so far: runs that come by transitions which few others did are worth varying.
+ * from what was rare in the runs so far: runs that come by transitions which few others did are worth varying. In
+ * sessions of version 1 every other run is a {@linkplain HuntSpace#volley volley} instead.
  */
 public final class Hunt implements Experiment {
     /** Until so many runs were seen, nobody knows what is rare. */
@@ -50,6 +51,7 @@ public final class Hunt implements Experiment {
     private final Map<Point, Double> tried = new LinkedHashMap<>();
     private final Map<String, Integer> seen = new LinkedHashMap<>();
     private final Set<String> anyway = new TreeSet<>();
+    private int attempts;
     private int counted;
     private @Nullable Failing found;
 
@@ -142,6 +144,9 @@ public final class Hunt implements Experiment {
         for (int i = 0; i < fresh; i++) {
             sample(new Point(space.space().sizes().stream().map(lots::nextInt).toList()), player);
         }
+        if (space.hasVolleys() && !isOver()) {
+            attempt(space.volley(lots));
+        }
         return sample(point, player);
     }
 
@@ -152,20 +157,30 @@ public final class Hunt implements Experiment {
 
     @Override
     public @Nullable Double sample(Point point, int player) {
-        if (found != null || trials.budget().isSpent()) {
+        if (isOver()) {
             return null;
         }
-        long seed = RandomStreams.replicationSeed(scenario.seed(), tried.size() + 1);
-        ScenarioDraft draft = space.at(point).with("seed", Long.toString(seed));
+        double value = attempt(space.at(point));
+        tried.put(point, value);
+        return found == null ? value : null;
+    }
+
+    private boolean isOver() {
+        return found != null || trials.budget().isSpent();
+    }
+
+    /** Runs a draft with a seed of its own; gives how much the run tells. */
+    private double attempt(ScenarioDraft unseeded) {
+        long seed = RandomStreams.replicationSeed(scenario.seed(), ++attempts);
+        ScenarioDraft draft = unseeded.with("seed", Long.toString(seed));
         long before = trials.budget().runs();
         Trial trial = trials.run(draft, mostEvents);
         boolean ran = trials.budget().runs() > before;
         double value = trial == null ? 0 : judge(draft, trial);
-        tried.put(point, value);
         if (ran) {
             watcher.tried(draft, trial, seen.size());
         }
-        return found == null ? value : null;
+        return value;
     }
 
     private double judge(ScenarioDraft draft, Trial trial) {

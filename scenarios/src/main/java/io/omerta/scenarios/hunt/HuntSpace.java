@@ -1,5 +1,6 @@
 package io.omerta.scenarios.hunt;
 
+import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.scenarios.hunt.OwnerMoves.FalseAnswer;
 import io.omerta.scenarios.load.ScenarioDraft;
@@ -92,6 +93,11 @@ final class HuntSpace {
     private record Setting(Kind kind, List<String> choices) {}
 
     private final ScenarioDraft scenario;
+    private final List<String> nodes;
+
+    /** What volleys are about: nothing in version 2, whose few messages are lied in often enough without them. */
+    private final List<TransactionSpec> lyingAbout = new ArrayList<>();
+
     private final List<FalseAnswer> answers;
     private final List<String> usual;
     private final List<Setting> settings = new ArrayList<>();
@@ -105,7 +111,7 @@ final class HuntSpace {
     HuntSpace(ScenarioDraft draft, Scenario scenario, long wholeNanos, long seed) {
         this.scenario = draft;
         Subject.Mesh mesh = scenario.mesh();
-        List<String> nodes = nodes(mesh.network().nodes());
+        this.nodes = nodes(mesh.network().nodes());
         RandomStreams streams = new RandomStreams(seed);
         if (mesh.workload() instanceof PaymentsSpec payments) {
             this.answers = List.of();
@@ -155,6 +161,9 @@ final class HuntSpace {
                 !sessions.faulty().isEmpty() || !mesh.agents().members().isEmpty();
         if (!hasLiars) {
             settings.add(new Setting(Kind.NODE, nodes));
+            if (!isMetered) {
+                lyingAbout.addAll(protocol.transactions());
+            }
             add(
                     Kind.BEHAVIOUR,
                     Behaviour.ofVersion(protocol.version()).stream()
@@ -334,6 +343,18 @@ final class HuntSpace {
         return lies.isEmpty() && steps.isEmpty()
                 ? draft
                 : draft.adding("agents.members", agent(node, lies, steps, answered));
+    }
+
+    /** Whether {@link #volley} can be asked. */
+    boolean hasVolleys() {
+        return !lyingAbout.isEmpty();
+    }
+
+    /** The scenario with one node that lies about one transaction, and with nothing else that could keep a session from it. */
+    ScenarioDraft volley(RandomStream stream) {
+        String node = nodes.get(stream.nextInt(nodes.size()));
+        return scenario.adding(
+                "agents.members", agent(node, MessageLies.volley(lyingAbout, stream), List.of(), List.of()));
     }
 
     /** A session needs two nodes. */

@@ -96,6 +96,16 @@ class HuntTest {
                         .text());
     }
 
+    /** It takes one lie of thousands, in a session that nothing has ended before. */
+    @Test
+    void aRuleThatOnlyOneLieShowsIsFoundMissing() {
+        Scenario weakened = variant("weakened.yaml", "repeated-votes");
+
+        Failing found = Objects.requireNonNull(hunt(weakened, 1_500).failing());
+
+        assertEquals("authorized-lock", found.violation().id());
+    }
+
     /** The control: with its quorum the protocol withstands the same runs. */
     @Test
     void nothingIsFoundByTheShippedRules() {
@@ -139,7 +149,11 @@ class HuntTest {
     }
 
     private static Scenario weakenedSessions(String variant, String... changes) {
-        return ScenarioLoader.load(Path.of("hunts", "weakened-sessions.yaml"), List.of(changes)).variants().stream()
+        return variant("weakened-sessions.yaml", variant, changes);
+    }
+
+    private static Scenario variant(String file, String variant, String... changes) {
+        return ScenarioLoader.load(Path.of("hunts", file), List.of(changes)).variants().stream()
                 .filter(each -> each.name().equals(variant))
                 .findFirst()
                 .orElseThrow()
