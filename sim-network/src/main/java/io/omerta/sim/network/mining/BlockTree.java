@@ -63,8 +63,9 @@ final class BlockTree {
         int old = ancestor(from, heights[to]);
         int other = ancestor(to, heights[from]);
         while (old != other) {
-            old = parents[old];
-            other = parents[other];
+            int[] back = jumps[old] == jumps[other] ? parents : jumps; // blocks of one height jump equally far
+            old = back[old];
+            other = back[other];
         }
         return heights[from] - heights[old];
     }
