@@ -95,7 +95,8 @@ final class SessionsSchema {
             "age",
             new QuantitySchema(Dimension.DURATION, THREE_HOURS_NANOS, OLDEST_NANOS, false),
             "120 d",
-            "How long before the run every node came to be.");
+            "How long before the run every node came to be. In version 1 trust grows with it; in version 2 nobody is paid or believed"
+                    + " by age, and newcomers are \"metered.strangers\".");
 
     private static final Key<Long> SESSIONS = Key.withDefault(
             "sessions", new IntegerSchema(0, 10_000_000), "0", "Sessions that begin by themselves, one after another.");
