@@ -20,6 +20,9 @@ import org.djutils.event.EventListener;
 final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator> {
     private static final long serialVersionUID = 1L;
 
+    /** The very last instant stands for never: timers that would run out later wait there. */
+    private static final long LATEST_END_NANOS = EventKernel.MAX_TIME_NANOS - 1;
+
     private final transient Scenario scenario;
     private final transient EventKernel kernel;
     private final transient ReplicationModel model;
@@ -49,7 +52,9 @@ final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator> {
      * @throws io.omerta.sim.kernel.SimulationFailure if an event fails
      */
     void run() throws SimRuntimeException {
-        long end = scenario.durationNanos() == null ? EventKernel.MAX_TIME_NANOS : scenario.durationNanos();
+        long end = scenario.durationNanos() == null
+                ? LATEST_END_NANOS
+                : Math.min(scenario.durationNanos(), LATEST_END_NANOS);
         KernelSimulator simulator = getSimulator();
         try {
             simulator.initialize(this, new KernelReplication("replication", scenario.warmUpNanos(), end), false);
@@ -64,7 +69,8 @@ final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator> {
 
     /** What the model was to do and has not, once it has run; empty if nothing. */
     String undone() {
-        return model.finished() ? "" : model.undone();
+        String undone = model.finished() ? "" : model.undone();
+        return undone.isEmpty() || kernel.now() < LATEST_END_NANOS ? undone : undone + " at the limit of 146 years";
     }
 
     EventKernel kernel() {

@@ -42,6 +42,19 @@ class EarlyEndsTest {
         assertEquals(List.of(), run(text, "duration=30 d").warnings());
     }
 
+    /** On average a block would be found every 82 years. */
+    @Test
+    void timersThatRunOutAfterTheEndOfTimeNeverDo() {
+        List<String> warnings = run(MESH + "workload: {type: mining, blocks: 30, interval: 30000 d}\n")
+                .warnings();
+
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(
+                warnings.get(0)
+                        .matches(".*the run ended without (2[5-9]|30) of 30 blocks at the limit of 146 years;.*"),
+                warnings::toString);
+    }
+
     @Test
     void paymentsThatNobodyAuditedAreNotSaidToHold() {
         String text = MESH + "workload: {type: payments, days: 1, purchases: {per_day: 1}}\n";

@@ -173,7 +173,8 @@ public final class Network {
     }
 
     /**
-     * Starts a timer of a node. It is gone if the node crashes, and waits if the node is paused.
+     * Starts a timer of a node. It is gone if the node crashes, and waits if the node is paused. One that would run out after
+     * {@link EventKernel#MAX_TIME_NANOS} is due then, which no run of a scenario reaches.
      *
      * @param delayNanos time by the node's own clock at its rate of this moment, at least 0
      * @return a handle for {@link #cancelTimer}
