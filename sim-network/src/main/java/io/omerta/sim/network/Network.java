@@ -178,6 +178,7 @@ public final class Network {
      *
      * @param delayNanos time by the node's own clock at its rate of this moment, at least 0
      * @return a handle for {@link #cancelTimer}
+     * @throws io.omerta.sim.kernel.BeyondLimit if timers start more than 100,000 of no length at one node and instant
      */
     public long startTimer(int node, int timerKind, long delayNanos, long payload) {
         return states.startTimer(node, timerKind, delayNanos, payload);

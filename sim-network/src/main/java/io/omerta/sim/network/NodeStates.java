@@ -31,6 +31,11 @@ final class NodeStates {
     private final TreeSet<Integer> messageTypes = new TreeSet<>();
     private final List<NodeLifecycle> lifecycles = new ArrayList<>();
 
+    /** Made when it is first needed, which few runs do. */
+    private @Nullable InstantTimers instantTimers;
+
+    private boolean isInTimer;
+
     /** Told of messages that waited at a node when it crashed. */
     @FunctionalInterface
     interface HeldMessageDropped {
@@ -106,7 +111,9 @@ final class NodeStates {
                         .add(new Held(type[0], payload, life, missed == null ? 0 : 1, null));
                 return;
             }
+            isInTimer = true;
             (missed != null && waited != 0 ? missed : handler).onTimer(node, payload);
+            isInTimer = false;
         });
         return type[0];
     }
@@ -116,6 +123,10 @@ final class NodeStates {
             throw new IllegalArgumentException("a timer cannot run for " + delayNanos + " ns");
         }
         long delay = conditions.clear(node, node) ? delayNanos : byTrueTime(node, delayNanos);
+        if (delay == 0 && isInTimer) {
+            instantTimers = instantTimers == null ? new InstantTimers(crashes.length) : instantTimers;
+            instantTimers.count(node, kernel.now());
+        }
         long at = delay > EventKernel.MAX_TIME_NANOS - kernel.now() ? EventKernel.MAX_TIME_NANOS : kernel.now() + delay;
         return kernel.schedule(at, node + 1, timerKind, node, payload, incarnation[node], 0, null);
     }
