@@ -201,8 +201,18 @@ final class CatchingUp {
             node.reader()
                     .signedLock(statement)
                     .filter(signed -> signed.lock().isWellFormed(node.terms()))
+                    .filter(signed -> hearing.line(signed.lock()).noneMatch(this::isServed))
                     .ifPresent(this::beginWith);
         }
+    }
+
+    /** To forget such a lock would end its session unpaid, although it counts with the jury: the account begins anew after it. */
+    private boolean isServed(MoneyLock lock) {
+        HeldStatements.Held held = node.held(lock.id());
+        return lock.provider().equals(node.identity().peerId())
+                && node.nowSeconds() <= lock.deadlineSeconds()
+                && held != null
+                && held.claims.stream().noneMatch(HeldStatements.Shown::isLast);
     }
 
     private void beginWith(SignedLock signed) {

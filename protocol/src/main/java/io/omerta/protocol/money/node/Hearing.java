@@ -17,6 +17,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which statements the books hear. What is heard is passed on at once, and only then its hour begins: a lock that is not
@@ -173,6 +175,29 @@ final class Hearing {
     void begin(SignedLock signed, long nowSeconds) {
         enter(signed, nowSeconds, false);
         hearFollowing(signed.lock().id(), nowSeconds);
+    }
+
+    /** The locks of the books that one follows, the latest first; none unless all between them wait here, without a rival. */
+    Stream<MoneyLock> line(MoneyLock last) {
+        MoneyLock first = last;
+        for (MoneyLock next = last; next != null; next = waitingBefore(next)) {
+            first = next;
+        }
+        return books.isFollowed(first)
+                ? Stream.empty()
+                : Stream.iterate(knownBefore(first), Optional::isPresent, lock -> lock.flatMap(this::knownBefore))
+                        .flatMap(Optional::stream);
+    }
+
+    private @Nullable MoneyLock waitingBefore(MoneyLock lock) {
+        return Optional.ofNullable(lock.before())
+                .flatMap(waiting::lock)
+                .map(statement -> reader.verifiedLock(statement).lock())
+                .orElse(null);
+    }
+
+    private Optional<MoneyLock> knownBefore(MoneyLock lock) {
+        return Optional.ofNullable(lock.before()).flatMap(books::lock);
     }
 
     /** Whose locks wait. */

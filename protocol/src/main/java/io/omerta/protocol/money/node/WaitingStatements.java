@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** True statements that may count later: a lock before them is missing, or money. Bounded; the oldest give way. */
@@ -42,6 +43,10 @@ final class WaitingStatements {
         locks.put(id, lock);
         following.computeIfAbsent(before(lock), unknown -> new ArrayList<>(1)).add(id);
         return displaced;
+    }
+
+    Optional<Struct> lock(Hash id) {
+        return Optional.ofNullable(locks.get(id));
     }
 
     boolean has(Hash id) {

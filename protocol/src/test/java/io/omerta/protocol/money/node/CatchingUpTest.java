@@ -2,6 +2,7 @@ package io.omerta.protocol.money.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Beginning;
@@ -122,6 +123,58 @@ class CatchingUpTest {
         mesh.runMinutes(180);
         assertSameBalances(0, 2, 3, SELLER, sleeper.place);
         assertSameAfterRestarts(0, 2, 3, SELLER, sleeper.place);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "3, true", "1, false"})
+    void aProviderKeepsTheLockThatItServesAndLearnsTheAccountAfterwards(int further, boolean closes) {
+        Hash served = serveWhileAnAccountGoesOn();
+        Hash last = served;
+        for (int i = 0; i < further; i++) {
+            last = pay(SELLER, last, 2, AMOUNT, PAID);
+        }
+        mesh.runMinutes(70);
+        assertFalse(sleeper.money.books().isKnown(last), "the money for it came during the sleep");
+        sleeper.asks = true;
+        mesh.runMinutes(120);
+        assertNotEquals(Beginning.NEVER, sleeper.money.dealings().begins(served));
+
+        if (closes) {
+            close(SELLER, sleeper.place, served, PAID / 2);
+        }
+        mesh.runMinutes(closes ? 180 : 720);
+        assertTrue(sleeper.money.books().isKnown(last));
+        assertSameBalances(SELLER, sleeper.place);
+        assertSameAfterRestarts(SELLER, sleeper.place);
+    }
+
+    @Test
+    void aLockThatIsServedHidesNoRivalOfItself() {
+        Hash first = pay(0, null, SELLER, AMOUNT, PAID);
+        mesh.runMinutes(180);
+        sleeper.isAsleep = true;
+        Hash last = pay(0, pay(0, first, SELLER, 8 * AMOUNT, 8 * AMOUNT), SELLER, PAID, PAID);
+        wakeAfterHours(40, 10);
+        Struct again = owner.lock(first, sleeper.place, 8 * AMOUNT, 8);
+        assertEquals(Hearing.Result.NEW, sleeper.hear(again));
+        mesh.runMinutes(30);
+
+        assertTrue(sleeper.money.books().isKnown(last));
+        assertEquals(Beginning.NEVER, sleeper.money.dealings().begins(mesh.id(again)));
+    }
+
+    /** The sleeper misses most of the seller's income, sells it eight hours, and cannot reach its jury. */
+    private Hash serveWhileAnAccountGoesOn() {
+        Hash first = pay(0, null, SELLER, AMOUNT, PAID);
+        mesh.runMinutes(180);
+        sleeper.isAsleep = true;
+        sleeper.asks = false;
+        pay(0, first, SELLER, 8 * AMOUNT, 8 * AMOUNT);
+        wakeAfterHours(40, 10);
+        Struct lock = mesh.nodes.get(SELLER).lock(null, sleeper.place, 3 * PAID / 4, 8);
+        assertEquals(Hearing.Result.NEW, sleeper.hear(lock));
+        mesh.runMinutes(1);
+        return mesh.id(lock);
     }
 
     @Test

@@ -154,6 +154,10 @@ final class MoneyMesh {
 
         /** A signed lock of this peer for an hour. */
         Struct lock(@Nullable Hash before, int provider, long amount) {
+            return lock(before, provider, amount, 1);
+        }
+
+        Struct lock(@Nullable Hash before, int provider, long amount, long hours) {
             long now = nowMillis / 1000;
             Struct lock = writer().lock(
                             before,
@@ -161,7 +165,7 @@ final class MoneyMesh {
                             amount,
                             2_000_000,
                             now,
-                            now + 3_600,
+                            now + 3_600 * hours,
                             List.of(),
                             0,
                             List.of(),
