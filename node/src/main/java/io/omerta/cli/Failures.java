@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -75,10 +77,7 @@ final class Failures {
 
     /** A defect of the program, or a machine too small for the run. */
     private int internal(Throwable failure, String[] arguments) {
-        String remedy = failure instanceof OutOfMemoryError
-                ? "; the heap is limited to " + (Runtime.getRuntime().maxMemory() >> 20)
-                        + " MiB, set OMERTA_JAVA_OPTS=-Xmx... for more"
-                : "";
+        String what = what(failure);
         try {
             Path file = Files.createTempFile("omerta-error-", ".txt");
             try (PrintWriter writer = new PrintWriter(Files.newBufferedWriter(file, StandardCharsets.UTF_8))) {
@@ -87,16 +86,27 @@ final class Failures {
                 writer.println("java: " + System.getProperty("java.vm.version"));
                 failure.printStackTrace(writer);
             }
-            print(
-                    failure instanceof FailedRun
-                            ? failure.getMessage() + "\nthe stack trace is in " + file
-                            : "internal error: " + failure + remedy + "; the stack trace is in " + file);
+            print(what + "the stack trace is in " + file);
         } catch (IOException | RuntimeException unwritable) {
-            print("internal error: " + failure + remedy + "; the stack trace cannot be written to a file: "
-                    + unwritable);
+            print(what + "the stack trace cannot be written to a file: " + unwritable);
             failure.printStackTrace(terminal.err().stream());
         }
         return CliExit.INTERNAL_ERROR.code();
+    }
+
+    /** What comes before the word about the stack trace. */
+    private static String what(Throwable failure) {
+        boolean lacksMemory = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(OutOfMemoryError.class::isInstance);
+        String heap = "the heap is limited to " + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MiB, set OMERTA_JAVA_OPTS=-Xmx... for more";
+        if (failure instanceof FailedRun) {
+            return failure.getMessage() + "\n"
+                    + (lacksMemory
+                            ? heap + "; a run needs less with fewer --threads, fewer nodes or longer intervals\n"
+                            : "");
+        }
+        return "internal error: " + failure + "; " + (lacksMemory ? heap + "; " : "");
     }
 
     private void print(String message) {
