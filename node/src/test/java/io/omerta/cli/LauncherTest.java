@@ -180,6 +180,20 @@ class LauncherTest {
         assertTrue(options.contains("-XX:+UseParallelGC"), options);
     }
 
+    @ParameterizedTest
+    @CsvSource({"-Xmx16m", "-Xmx16m -XX:+UseSerialGC", "-Xmx16m -XX:+UseG1GC"})
+    void theSettingsForSessionsLetJavaStartWithASmallHeap(String options) throws Exception {
+        Files.writeString(home.resolve("scenario.yaml"), "workload: {type: sessions}");
+        ProcessBuilder builder =
+                new ProcessBuilder(home.resolve("omerta").toString(), "run", "scenario.yaml").directory(home.toFile());
+        builder.environment().put("OMERTA_JAVA_OPTS", options);
+
+        Ended ended = await(builder.start());
+
+        assertEquals(2, ended.code(), ended.err());
+        assertTrue(ended.out().contains("-XX:-UseAdaptiveSizePolicy"), ended.out());
+    }
+
     @Test
     void aJavaHomeThatIsTooOldIsPassedOver() throws Exception {
         Path old = Files.createDirectories(folder.resolve("jdk 11/bin")).getParent();
