@@ -212,7 +212,7 @@ final class CatchingUp {
         return lock.provider().equals(node.identity().peerId())
                 && node.nowSeconds() <= lock.deadlineSeconds()
                 && held != null
-                && held.claims.stream().noneMatch(HeldStatements.Shown::isLast);
+                && !held.isClosed();
     }
 
     private void beginWith(SignedLock signed) {

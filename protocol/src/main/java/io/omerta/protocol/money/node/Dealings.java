@@ -228,7 +228,7 @@ final class Dealings {
                     && held.lock.provider().equals(node.identity().peerId())
                     && now < held.lock.serveUntilSeconds()
                     && needsOthers(held)
-                    && held.claims.stream().noneMatch(HeldStatements.Shown::isLast)
+                    && !held.isClosed()
                     && !relies(id)) {
                 locks.add(held.lock);
             }

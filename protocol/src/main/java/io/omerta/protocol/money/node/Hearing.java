@@ -292,7 +292,7 @@ final class Hearing {
     }
 
     private void add(Struct statement, Held on, Claim claim, long seconds) {
-        boolean contradicts = claim.isLast() && on.claims.stream().anyMatch(HeldStatements.Shown::isLast);
+        boolean contradicts = claim.isLast() && on.isClosed();
         books.hear(claim, seconds);
         HeldStatements.Shown shown = held.add(on, claim, StatementReader.encode(statement), books.nowSeconds());
         listener.heard(statement, on, shown.mark(), contradicts);

@@ -52,6 +52,10 @@ final class HeldStatements {
             this.mark = Mark.of(lock.id());
             this.passedUntilSeconds = lock.keptUntilSeconds();
         }
+
+        boolean isClosed() {
+            return claims.stream().anyMatch(Shown::isLast);
+        }
     }
 
     private final Hasher hasher;
@@ -124,7 +128,7 @@ final class HeldStatements {
         Mark mark = Mark.of(
                 hasher.hash(CLAIMED, ValueList.of(claim.lock(), new Value.Int(worth), new Value.Bool(claim.isLast()))));
         Shown shown = new Shown(worth, claim.isLast(), statement, mark, heardSeconds);
-        if (claim.isLast() && held.claims.stream().noneMatch(Shown::isLast)) {
+        if (claim.isLast() && !held.isClosed()) {
             closed.computeIfAbsent(held.lock.account(), party -> new ArrayDeque<>(2))
                     .add(held);
             closed.computeIfAbsent(held.lock.provider(), party -> new ArrayDeque<>(2))
