@@ -46,12 +46,20 @@ public final class Omerta implements Callable<Integer> {
 
     /** Runs the command line and ends the process with one of the codes in {@link CliExit}. */
     public static void main(String[] arguments) {
-        Terminal terminal = Terminal.ofProcess();
-        System.setOut(System.err); // standard output belongs to results; DSOL's loggers, for one, write to it
-        System.exit(run(terminal, arguments));
+        int code = CliExit.INTERNAL_ERROR.code();
+        try {
+            Terminal terminal = Terminal.ofProcess();
+            System.setOut(System.err); // standard output belongs to results; DSOL's loggers, for one, write to it
+            code = run(terminal, arguments);
+        } catch (Throwable unreported) { // before a command began, or while its failure was told
+            System.err.print("error: the program cannot go on; if memory is short, give it more in OMERTA_JAVA_OPTS: ");
+            System.err.println(unreported); // apart, as joining texts may load classes for which there is no room
+        } finally {
+            System.exit(code); // left to itself, Java would end with the code of a violation
+        }
     }
 
-    /** Runs the command line; never throws. Returns the exit code. */
+    /** Runs the command line and returns the exit code. What a command throws is told to the user. */
     static int run(Terminal terminal, String... arguments) {
         return run(terminal, commandLine(terminal, arguments), arguments);
     }

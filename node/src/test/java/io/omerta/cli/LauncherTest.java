@@ -20,6 +20,7 @@ import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +169,52 @@ class LauncherTest {
         builder.environment().put("OMERTA_JAVA_OPTS", "-XX:+UseSerialGC -Xmx64m");
 
         assertEquals(0, await(builder.start()).code());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void aCollectorThatJavaFindsByItselfReplacesOurs(String variable) throws Exception {
+        ProcessBuilder builder = new ProcessBuilder(home.resolve("omerta").toString());
+        builder.environment().put(variable, "-XX:+UseG1GC");
+
+        Ended ended = await(builder.start());
+
+        assertEquals(0, ended.code(), ended.err());
+        assertEquals(home + " []", ended.out().strip());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "OMERTA_JAVA_OPTS, -Xmx8gb, Invalid maximum heap size",
+        "OMERTA_JAVA_OPTS, Xmx8g, Xmx8g",
+        "OMERTA_JAVA_OPTS, -Xmx1k, Too small",
+        "JAVA_TOOL_OPTIONS, -XX:+Nonsense, Unrecognized",
+        "JDK_JAVA_OPTIONS, -Xnonsense, Unrecognized",
+        "_JAVA_OPTIONS, -Xnonsense, Unrecognized"
+    })
+    void aJavaThatDoesNotStartIsNoViolation(String variable, String options, String reason) throws Exception {
+        ProcessBuilder builder = new ProcessBuilder(home.resolve("omerta").toString());
+        builder.environment().put(variable, options);
+
+        Ended ended = await(builder.start());
+
+        assertEquals(3, ended.code(), ended.err());
+        assertEquals("", ended.out());
+        assertTrue(ended.err().contains(reason), ended.err());
+        assertTrue(ended.err().lines().anyMatch(line -> line.startsWith("omerta: ") && line.contains(variable)));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void tooLittleVirtualMemoryIsNoViolation() throws Exception {
+        await(start(home.resolve("omerta")));
+
+        Ended ended = await(new ProcessBuilder("sh", "-c", "ulimit -v 300000 && exec ./omerta")
+                .directory(home.toFile())
+                .start());
+
+        assertEquals(3, ended.code(), ended.err());
+        assertTrue(ended.err().contains("ulimit -v"), ended.err());
     }
 
     @Test
