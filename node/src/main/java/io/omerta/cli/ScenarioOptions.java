@@ -56,19 +56,31 @@ final class ScenarioOptions {
     private @Nullable String variant;
 
     /**
-     * @throws InvalidInputException if the file, a change or the variant is not valid
-     */
-    Scenario load() {
-        return loadAndWarn(false);
-    }
-
-    /**
-     * For a command that may need only some of the points of a sweep.
+     * For a command that passes over a sweep.
      *
      * @throws InvalidInputException if the file, a change or the variant is not valid
      */
-    Scenario loadOnDemand() {
-        return loadAndWarn(true);
+    Scenario load() {
+        LostChanges lost = new LostChanges();
+        Scenario scenario = load(List.of(), false, lost);
+        warn(lost.sentences(variant()));
+        return scenario;
+    }
+
+    /**
+     * For a command that runs or checks a sweep.
+     *
+     * @param pointsOnDemand whether it may need only some of the points
+     * @throws InvalidInputException if the file, a change or the variant is not valid
+     */
+    Scenario loadWithSweep(boolean pointsOnDemand) {
+        LostChanges lost = new LostChanges();
+        Scenario scenario = load(List.of(), pointsOnDemand, lost);
+        warn(lost.sentences(variant()));
+        if (variant == null) {
+            warn(lost.sentencesOfSweep());
+        }
+        return scenario;
     }
 
     /**
@@ -80,13 +92,10 @@ final class ScenarioOptions {
         return load(further, false, new LostChanges());
     }
 
-    private Scenario loadAndWarn(boolean pointsOnDemand) {
-        LostChanges lost = new LostChanges();
-        Scenario scenario = load(List.of(), pointsOnDemand, lost);
-        for (String sentence : lost.sentences(variant())) {
+    private void warn(List<String> sentences) {
+        for (String sentence : sentences) {
             Objects.requireNonNull(command).commandLine().getErr().println(Warnings.note(sentence));
         }
-        return scenario;
     }
 
     private Scenario load(List<String> further, boolean pointsOnDemand, LostChanges lost) {

@@ -61,7 +61,7 @@ final class SweepCommand implements Callable<Integer>, SharedCommand {
 
     @Override
     public Integer call() throws IOException {
-        Scenario scenario = studyOptions.isShared() ? scenarioOptions.loadOnDemand() : scenarioOptions.load();
+        Scenario scenario = scenarioOptions.loadWithSweep(studyOptions.isShared());
         Sweep sweep = scenario.sweep();
         if (sweep == null) {
             throw new InvalidInputException(scenarioOptions.file()

@@ -28,7 +28,7 @@ final class ValidateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Scenario scenario = scenarioOptions.load();
+        Scenario scenario = scenarioOptions.loadWithSweep(false);
         UnmeasuredMetric.refuse(scenario);
         if (showConfig) {
             terminal.out().stream().print(scenario.resolvedYaml());

@@ -114,6 +114,16 @@ class CommandsTest {
                 "--set=workload.type=gossipsub");
     }
 
+    @Test
+    void aSweptKeyIsWarnedOfOnlyWhereTheSweepRuns() {
+        String file = gossip(SmallScenario.GOSSIP + "sweep: {axes: [{key: workload.fanout, values: [2, 3]}]}\n");
+
+        assertEquals(0, run("run", file, "--set=workload.fanout=4", "--out", out()));
+        assertFalse(transcript.err().contains("has no effect"), transcript.err());
+        assertEquals(0, run("sweep", file, "--set=workload.fanout=4", "--out", out()));
+        assertTrue(transcript.err().contains("workload.fanout has no effect in the sweep"), transcript.err());
+    }
+
     private void assertWarned(String warning, String... arguments) {
         assertEquals(
                 0,

@@ -51,7 +51,7 @@ public final class LostChanges {
     }
 
     /**
-     * A sentence for each.
+     * A sentence for each, but for those of a sweep.
      *
      * @param variant the only one that is run, or "" for all
      */
@@ -68,10 +68,14 @@ public final class LostChanges {
                         + ": what a variant sets wins; change that, in variants[N].set");
             }
         });
-        if (variant.isEmpty()) {
-            lostInSweep.forEach(key -> sentences.add("the value given for " + key
-                    + " has no effect in the sweep: what a point sets wins; change that, in sweep"));
-        }
         return sentences;
+    }
+
+    /** A sentence for each that a point of the sweep has taken away. */
+    public List<String> sentencesOfSweep() {
+        return lostInSweep.stream()
+                .map(key -> "the value given for " + key
+                        + " has no effect in the sweep: what a point sets wins; change that, in sweep")
+                .toList();
     }
 }
