@@ -332,6 +332,10 @@ public final class Job implements AutoCloseable {
                     giveUp(machine, why);
                     break;
                 }
+                if (machine.isSilent() && book.wouldBegin(machine.id())) { // one that answers may take it meanwhile
+                    usable = pause(tickMillis);
+                    continue;
+                }
                 Attempt attempt = book.next(machine.id());
                 if (attempt == null) {
                     break;

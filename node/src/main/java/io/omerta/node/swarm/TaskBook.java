@@ -150,6 +150,11 @@ final class TaskBook implements Closeable {
         return begin(task, machine);
     }
 
+    /** Whether {@link #next} would take a waiting task for a machine. */
+    synchronized boolean wouldBegin(String machine) {
+        return !waiting.isEmpty() && !running.containsKey(machine);
+    }
+
     /** Gives all that waits to those of some machines that are not gone, to each as much as to the others; tells what these have. */
     synchronized Map<String, List<Attempt>> deal(List<String> among) throws IOException {
         List<String> machines =

@@ -103,6 +103,35 @@ class JobTest {
     }
 
     @Test
+    void aMachineThatFallsSilentBetweenTwoTasksCostsNoTaskATry() throws Exception {
+        fleet.add(1, 1);
+        fleet.add(2, 1);
+        fleet.fading.add(ShellFleet.peer(1));
+        start(2, noting("0"), 1, Long.MAX_VALUE, false);
+
+        Job.View view = await(now -> now.state() == Job.State.DONE);
+
+        assertEquals(
+                List.of("m0", "m1"), view.ends().stream().map(TaskEnd::machine).toList());
+        assertEquals(List.of(1, 1), view.ends().stream().map(TaskEnd::begun).toList());
+    }
+
+    @Test
+    void aMachineThatAnswersAgainTakesTheNextTask() throws Exception {
+        fleet.add(1, 1);
+        fleet.fading.add(ShellFleet.peer(1));
+        start(2, noting("0"), 1, Long.MAX_VALUE, false);
+        Job.View meanwhile = awaitLine("no provider can be reached");
+
+        fleet.silent.clear();
+
+        assertEquals(1, meanwhile.waiting());
+        assertEquals(
+                List.of("m0", "m0"),
+                finished().ends().stream().map(TaskEnd::machine).toList());
+    }
+
+    @Test
     void aJobGoesOnWhereItWasAfterACrashOfItsNode() throws Exception {
         fleet.add(1, 2);
         start(6, noting("0.3"), 2, Long.MAX_VALUE, false);

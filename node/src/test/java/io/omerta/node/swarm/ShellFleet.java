@@ -42,6 +42,9 @@ final class ShellFleet implements Fleet {
     /** Providers that die as soon as they have handed over a result. */
     final Set<PeerId> dying = ConcurrentHashMap.newKeySet();
 
+    /** Providers that fall silent, once, as soon as they have handed over a result. */
+    final Set<PeerId> fading = ConcurrentHashMap.newKeySet();
+
     /** How long it takes to give a machine back. */
     volatile long releaseMillis;
 
@@ -181,6 +184,9 @@ final class ShellFleet implements Fleet {
                 }
                 if (line.contains("/code") && dying.contains(provider)) {
                     kill(provider);
+                }
+                if (line.contains("/code") && fading.remove(provider)) {
+                    silent.add(provider);
                 }
                 return exitCode;
             } catch (InterruptedException e) {
