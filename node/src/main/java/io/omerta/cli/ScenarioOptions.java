@@ -61,10 +61,7 @@ final class ScenarioOptions {
      * @throws InvalidInputException if the file, a change or the variant is not valid
      */
     Scenario load() {
-        LostChanges lost = new LostChanges();
-        Scenario scenario = load(List.of(), false, lost);
-        warn(lost.sentences(variant()));
-        return scenario;
+        return loadAndWarn(false, new LostChanges());
     }
 
     /**
@@ -75,8 +72,7 @@ final class ScenarioOptions {
      */
     Scenario loadWithSweep(boolean pointsOnDemand) {
         LostChanges lost = new LostChanges();
-        Scenario scenario = load(List.of(), pointsOnDemand, lost);
-        warn(lost.sentences(variant()));
+        Scenario scenario = loadAndWarn(pointsOnDemand, lost);
         if (variant == null) {
             warn(lost.sentencesOfSweep());
         }
@@ -90,6 +86,12 @@ final class ScenarioOptions {
      */
     Scenario load(List<String> further) {
         return load(further, false, new LostChanges());
+    }
+
+    private Scenario loadAndWarn(boolean pointsOnDemand, LostChanges lost) {
+        Scenario scenario = load(List.of(), pointsOnDemand, lost);
+        warn(lost.sentences(variant()));
+        return scenario;
     }
 
     private void warn(List<String> sentences) {

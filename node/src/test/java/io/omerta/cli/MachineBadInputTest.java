@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.cli.cluster.ThisProgram;
 import io.omerta.node.devnet.Devnet;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.machine.Guests;
@@ -19,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -373,16 +375,10 @@ class MachineBadInputTest {
         Path node = programs.resolve("node");
         output(node, "node init");
         Files.writeString(node.resolve("omerta.yaml"), config);
-        ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Omerta.class.getName(),
-                "node",
-                "start",
-                "--data",
-                node.toString());
+        List<String> words = new ArrayList<>(ThisProgram.words(Omerta.class.getName()));
+        words.add(1, "-XX:TieredStopAtLevel=1");
+        words.addAll(List.of("node", "start", "--data", node.toString()));
+        ProcessBuilder builder = new ProcessBuilder(words);
         builder.environment().put("PATH", programs.toString());
         Process start = builder.redirectErrorStream(true).start();
         try {

@@ -3,23 +3,20 @@ package io.omerta.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.cli.cluster.ThisProgram;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The program as a process, before any command has begun. */
 class StartTest {
     @Test
     void tooLittleMemoryToBeginIsNoViolation() throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:MaxMetaspaceSize=2m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Omerta.class.getName(),
-                        "--help")
-                .redirectErrorStream(true)
-                .start();
+        List<String> words = new ArrayList<>(ThisProgram.words(Omerta.class.getName()));
+        words.add(1, "-XX:MaxMetaspaceSize=2m");
+        words.add("--help");
+        Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
 
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
