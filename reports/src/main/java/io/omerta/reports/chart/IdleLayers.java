@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Layers of a stack that are zero all the time: they add lines and names to a drawing, and nothing to see. */
+/** Layers of a stack that are zero whenever any was observed: they add lines and names to a drawing, and nothing to see. */
 final class IdleLayers {
     private IdleLayers() {}
 
@@ -16,8 +16,11 @@ final class IdleLayers {
      */
     static Chart.StackedAreas leftOut(Chart.StackedAreas chart) {
         Shapes.require(chart, "values", chart.values(), chart.series().size(), chart.at().length);
+        int[] observed = IntStream.range(0, chart.at().length)
+                .filter(point -> Arrays.stream(chart.values()).anyMatch(layer -> !Double.isNaN(layer[point])))
+                .toArray();
         List<Integer> kept = IntStream.range(0, chart.values().length)
-                .filter(layer -> Arrays.stream(chart.values()[layer]).anyMatch(value -> value != 0))
+                .filter(layer -> Arrays.stream(observed).anyMatch(point -> chart.values()[layer][point] != 0))
                 .boxed()
                 .toList();
         if (kept.isEmpty() || kept.size() == chart.values().length) {

@@ -18,6 +18,13 @@ class IdleLayersTest {
     }
 
     @Test
+    void aTimeInWhichNothingWasObservedKeepsNoLayer() {
+        double[][] afterWarmUp = {{Double.NaN, 0}, {Double.NaN, 3}, {Double.NaN, 0}};
+
+        assertEquals(List.of("b"), IdleLayers.leftOut(stack(afterWarmUp)).series());
+    }
+
+    @Test
     void aStackInWhichNothingEverHappensKeepsItsNames() {
         Chart.StackedAreas idle = stack(new double[][] {{0, 0}, {0, 0}, {0, 0}});
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.sim.record.Chart;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,25 @@ class NetworkMetricsTest {
         assertEquals(100, seen.get("network.sent"));
         assertEquals(100, seen.get("network.bytes_sent"));
         assertEquals(0, seen.get("network.drop_rate"));
+    }
+
+    @Test
+    void steadyTrafficIsDrawnSteadyUntilTheEndAndNotAtAllInTheWarmUp() {
+        Chart.StackedAreas traffic = (Chart.StackedAreas) Runs.run(Runs.scenario(
+                        PING, "warm_up=300 s", "duration=1000 s", "workload.size=100 B", "workload.interval=100 ms"))
+                .result()
+                .charts()
+                .stream()
+                .filter(chart -> chart.id().equals("traffic"))
+                .findFirst()
+                .orElseThrow();
+
+        assertEquals("min", traffic.x().unit());
+        assertEquals(1000, 60 * traffic.at()[traffic.at().length - 1], 10);
+        for (int i = 0; i < traffic.at().length; i++) {
+            double seconds = 60 * traffic.at()[i];
+            assertEquals(seconds < 300 ? Double.NaN : 100, traffic.values()[0][i], 2, "at " + seconds + " s");
+        }
     }
 
     @Test

@@ -7,7 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Amounts by category; drawn as bars of their mean with error bars.
+ * Amounts by category; drawn as bars of their mean with error bars. Categories are matched by name; one that a replication lacks
+ * counts as 0 there.
  *
  * @param values one for each category
  */
@@ -33,13 +34,18 @@ public record CountPanel(
     @Override
     public Chart chart(List<Panel> all, double level) {
         List<CountPanel> panels = Panel.cast(all, CountPanel.class);
-        double[][] mean = new double[1][categories.size()];
-        double[][] low = new double[1][categories.size()];
-        double[][] high = new double[1][categories.size()];
-        for (int c = 0; c < categories.size(); c++) {
-            int category = c;
-            double[] observed =
-                    panels.stream().mapToDouble(panel -> panel.values[category]).toArray();
+        CommonNames common =
+                new CommonNames(panels.stream().map(CountPanel::categories).toList());
+        List<String> names = common.names();
+        double[][] mean = new double[1][names.size()];
+        double[][] low = new double[1][names.size()];
+        double[][] high = new double[1][names.size()];
+        for (int c = 0; c < names.size(); c++) {
+            double[] observed = new double[panels.size()];
+            for (int replication = 0; replication < observed.length; replication++) {
+                int own = common.place(replication, c);
+                observed[replication] = own == CommonNames.ABSENT ? 0 : panels.get(replication).values[own];
+            }
             // an interval for amounts that are never negative must not reach below zero
             double least = Arrays.stream(observed).anyMatch(value -> value < 0) ? Double.NEGATIVE_INFINITY : 0;
             Estimate estimate = MeanInterval.studentT(observed, level);
@@ -47,6 +53,6 @@ public record CountPanel(
             low[0][c] = estimate.hasInterval() ? Math.max(least, estimate.low()) : estimate.value();
             high[0][c] = estimate.hasInterval() ? estimate.high() : estimate.value();
         }
-        return new Chart.Bars(id, title, caption, categoryLabel, y, categories, List.of(series), mean, low, high);
+        return new Chart.Bars(id, title, caption, categoryLabel, y, names, List.of(series), mean, low, high);
     }
 }

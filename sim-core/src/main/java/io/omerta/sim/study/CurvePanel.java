@@ -5,11 +5,13 @@ import io.omerta.sim.stats.PointwiseBand;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Curves over common abscissae; drawn as their mean with a pointwise band.
+ * Curves; drawn as their mean with a pointwise band. They are matched by name; a replication that lacks one says nothing of it.
  *
- * @param at abscissae, the same in every replication
+ * @param at abscissae; where those of replications differ, each curve is read between its points, and says nothing beyond them
  * @param curves one or more curves
  * @param low smallest value a curve can take, where the band is cut off; -infinity for none
  * @param high largest value a curve can take; +infinity for none
@@ -48,26 +50,52 @@ public record CurvePanel(
     @Override
     public Chart chart(List<Panel> all, double level) {
         List<CurvePanel> panels = Panel.cast(all, CurvePanel.class);
+        panels.forEach(this::requireSameUnits);
+        CommonNames common = new CommonNames(panels.stream()
+                .map(panel -> panel.curves.stream().map(Curve::name).toList())
+                .toList());
+        CommonAbscissae points =
+                new CommonAbscissae(panels.stream().map(CurvePanel::at).toList());
         List<Chart.Series> series = new ArrayList<>();
-        for (int c = 0; c < curves.size(); c++) {
-            Curve curve = curves.get(c);
-            if (curve.reference()) {
-                series.add(Chart.Series.reference(curve.name(), at, curve.y()));
-                continue;
+        for (int c = 0; c < common.names().size(); c++) {
+            List<Curve> alike = new ArrayList<>();
+            for (int replication = 0; replication < panels.size(); replication++) {
+                CurvePanel panel = panels.get(replication);
+                int own = common.place(replication, c);
+                if (own != CommonNames.ABSENT) {
+                    Curve curve = panel.curves.get(own);
+                    alike.add(new Curve(curve.name(), points.ordinates(panel.at, curve.y(), steps), curve.reference()));
+                }
             }
-            int index = c;
-            PointwiseBand band = PointwiseBand.of(
-                            at,
-                            panels.stream()
-                                    .map(panel -> panel.curves.get(index).y())
-                                    .toList(),
-                            level)
-                    .within(low, high);
-            series.add(
-                    panels.size() < 2
-                            ? Chart.Series.line(curve.name(), at, band.mean())
-                            : Chart.Series.banded(curve.name(), at, band.mean(), band.low(), band.high()));
+            series.add(series(points.at(), alike, level));
         }
         return new Chart.Lines(id, title, caption, x, y, series, steps);
+    }
+
+    private void requireSameUnits(CurvePanel other) {
+        if (!x.unit().equals(other.x.unit()) || !y.unit().equals(other.y.unit())) {
+            throw new IllegalArgumentException("the chart \"" + id + "\" has the axes " + axes()
+                    + " in one replication and " + other.axes() + " in another; give them the same units in all");
+        }
+    }
+
+    private String axes() {
+        return Stream.of(y, x)
+                .map(axis -> axis.label() + (axis.unit().isEmpty() ? "" : " (" + axis.unit() + ")"))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** One curve of all replications that have it. */
+    private Chart.Series series(double[] points, List<Curve> alike, double level) {
+        Curve first = alike.get(0);
+        if (first.reference()) {
+            return Chart.Series.reference(first.name(), points, first.y());
+        }
+        PointwiseBand band = PointwiseBand.of(
+                        points, alike.stream().map(Curve::y).toList(), level)
+                .within(low, high);
+        return alike.size() < 2
+                ? Chart.Series.line(first.name(), points, band.mean())
+                : Chart.Series.banded(first.name(), points, band.mean(), band.low(), band.high());
     }
 }

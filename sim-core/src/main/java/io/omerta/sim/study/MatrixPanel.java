@@ -2,9 +2,10 @@ package io.omerta.sim.study;
 
 import io.omerta.sim.record.Chart;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
- * A matrix; drawn as the mean over replications of what each observed.
+ * A matrix; drawn as the mean over replications of what each observed. Rows and columns are matched by name.
  *
  * @param values {@code values[row][column]}; NaN where nothing was observed
  */
@@ -28,18 +29,27 @@ public record MatrixPanel(
     @Override
     public Chart chart(List<Panel> all, double level) {
         List<MatrixPanel> panels = Panel.cast(all, MatrixPanel.class);
-        double[][] mean = new double[rows.size()][columns.size()];
+        CommonNames allRows =
+                new CommonNames(panels.stream().map(MatrixPanel::rows).toList());
+        CommonNames allColumns =
+                new CommonNames(panels.stream().map(MatrixPanel::columns).toList());
+        double[][] mean = new double[allRows.names().size()][allColumns.names().size()];
         for (int r = 0; r < mean.length; r++) {
             for (int c = 0; c < mean[r].length; c++) {
                 int row = r;
                 int column = c;
-                mean[r][c] = panels.stream()
-                        .mapToDouble(panel -> panel.values[row][column])
+                mean[r][c] = IntStream.range(0, panels.size())
+                        .mapToDouble(i -> panels.get(i).value(allRows.place(i, row), allColumns.place(i, column)))
                         .filter(value -> !Double.isNaN(value))
                         .average()
                         .orElse(Double.NaN);
             }
         }
-        return new Chart.HeatMap(id, title, caption, rowLabel, columnLabel, valueLabel, unit, rows, columns, mean);
+        return new Chart.HeatMap(
+                id, title, caption, rowLabel, columnLabel, valueLabel, unit, allRows.names(), allColumns.names(), mean);
+    }
+
+    private double value(int row, int column) {
+        return row == CommonNames.ABSENT || column == CommonNames.ABSENT ? Double.NaN : values[row][column];
     }
 }

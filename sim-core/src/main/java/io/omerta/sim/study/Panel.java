@@ -5,8 +5,8 @@ import java.io.Serializable;
 import java.util.List;
 
 /**
- * One replication's share of a chart. Every replication of a study gives the same panels; a panel knows how to draw the
- * chart of all of them.
+ * One replication's share of a chart. The panels of all replications that have the same identifier make one chart,
+ * which each of them knows how to draw.
  */
 public interface Panel extends Serializable {
     /** Identifier of the chart. */

@@ -5,12 +5,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Amounts by time bucket, stacked by series; drawn as the mean rate over replications. Replications may have buckets of
- * different widths, as long as each width is a power of two times the narrowest.
+ * Amounts by time bucket, stacked by series; drawn as a rate: the amounts of all replications over the time for which they were
+ * observed. Replications may have buckets of different widths, as long as each width is a power of two times the narrowest. Series
+ * are matched by name; one that a replication lacks has no amounts there.
  *
  * @param perSeconds the amount is drawn as a rate per this many seconds
- * @param bucketNanos width of a bucket, nanoseconds
+ * @param bucketNanos width of a bucket, nanoseconds; the first begins at time 0
  * @param amounts {@code amounts[series][bucket]}
+ * @param fromNanos when observing began, such as at the end of a warm-up
+ * @param untilNanos when it ended; a replication says nothing of the time before and after
  */
 public record TimelinePanel(
         String id,
@@ -20,10 +23,25 @@ public record TimelinePanel(
         double perSeconds,
         List<String> series,
         long bucketNanos,
-        double[][] amounts)
+        double[][] amounts,
+        long fromNanos,
+        long untilNanos)
         implements Panel {
     public TimelinePanel {
         series = List.copyOf(series);
+    }
+
+    /** Of a replication that was observed from time 0 on, and in which nothing happens after its last bucket. */
+    public TimelinePanel(
+            String id,
+            String title,
+            String caption,
+            Chart.Axis y,
+            double perSeconds,
+            List<String> series,
+            long bucketNanos,
+            double[][] amounts) {
+        this(id, title, caption, y, perSeconds, series, bucketNanos, amounts, 0, Long.MAX_VALUE);
     }
 
     @Override
@@ -33,15 +51,21 @@ public record TimelinePanel(
 
     @Override
     public void points(SeriesPoints to) {
-        double widthSeconds = bucketNanos / 1e9;
+        ObservedBuckets observed = new ObservedBuckets(bucketNanos, fromNanos, untilNanos);
+        int buckets = bucketsOf(bucketNanos);
         for (int s = 0; s < series.size(); s++) {
-            for (int b = 0; b < amounts[s].length; b++) {
-                to.add(
-                        series.get(s),
-                        (b + 0.5) * widthSeconds,
-                        "s",
-                        amounts[s][b] * perSeconds / widthSeconds,
-                        y.unit());
+            double[] sums = new double[buckets];
+            addTo(sums, s, observed);
+            for (int b = 0; b < buckets; b++) {
+                double seconds = observed.seconds(b);
+                if (seconds > 0) {
+                    to.add(
+                            series.get(s),
+                            (b + 0.5) * (bucketNanos / 1e9),
+                            "s",
+                            sums[b] * perSeconds / seconds,
+                            y.unit());
+                }
             }
         }
     }
@@ -49,34 +73,46 @@ public record TimelinePanel(
     @Override
     public Chart chart(List<Panel> all, double level) {
         List<TimelinePanel> panels = Panel.cast(all, TimelinePanel.class);
+        CommonNames common =
+                new CommonNames(panels.stream().map(TimelinePanel::series).toList());
         long width = panels.stream().mapToLong(TimelinePanel::bucketNanos).max().orElse(bucketNanos);
         int buckets =
                 panels.stream().mapToInt(panel -> panel.bucketsOf(width)).max().orElse(0);
-        double[] at = new double[buckets];
-        for (int b = 0; b < buckets; b++) {
-            at[b] = (b + 0.5) * width / 1e9;
-        }
-        double[][] mean = new double[series.size()][buckets];
-        double scale = perSeconds / (width / 1e9) / panels.size();
-        for (TimelinePanel panel : panels) {
-            int factor = (int) (width / panel.bucketNanos);
-            for (int s = 0; s < mean.length; s++) {
-                for (int b = 0; b < panel.amounts[s].length; b++) {
-                    mean[s][b / factor] += panel.amounts[s][b] * scale;
+        double[][] rates = new double[common.names().size()][buckets];
+        double[] seconds = new double[buckets];
+        for (int replication = 0; replication < panels.size(); replication++) {
+            TimelinePanel panel = panels.get(replication);
+            ObservedBuckets observed = new ObservedBuckets(width, panel.fromNanos, panel.untilNanos);
+            Arrays.setAll(seconds, b -> seconds[b] + observed.seconds(b));
+            for (int s = 0; s < rates.length; s++) {
+                int own = common.place(replication, s);
+                if (own != CommonNames.ABSENT) {
+                    panel.addTo(rates[s], own, observed);
                 }
             }
         }
-        TimeScale scaleOfTime = TimeScale.forSeconds(buckets * (width / 1e9));
-        for (int b = 0; b < buckets; b++) {
-            at[b] /= scaleOfTime.seconds();
+        for (double[] row : rates) {
+            Arrays.setAll(row, b -> seconds[b] > 0 ? row[b] * perSeconds / seconds[b] : Double.NaN);
         }
+        TimeScale scale = TimeScale.forSeconds(buckets * (width / 1e9));
+        double[] at = new double[buckets];
+        Arrays.setAll(at, b -> (b + 0.5) * width / 1e9 / scale.seconds());
         return new Chart.StackedAreas(
-                id, title, caption, Chart.Axis.linear(Chart.VIRTUAL_TIME, scaleOfTime.unit()), y, series, at, mean);
+                id, title, caption, Chart.Axis.linear(Chart.VIRTUAL_TIME, scale.unit()), y, common.names(), at, rates);
     }
 
+    /** Adds the amounts of one of the own series to buckets that are as wide as the own, or wider. */
+    private void addTo(double[] sums, int own, ObservedBuckets observed) {
+        for (int b = 0; b < amounts[own].length; b++) {
+            if (amounts[own][b] != 0) {
+                sums[observed.bucketOf(b * bucketNanos)] += amounts[own][b];
+            }
+        }
+    }
+
+    /** How many buckets of a width it takes to hold the amounts. */
     private int bucketsOf(long width) {
         int own = amounts.length == 0 ? 0 : amounts[0].length;
-        int factor = (int) (width / bucketNanos);
-        return (own + factor - 1) / factor;
+        return own == 0 ? 0 : new ObservedBuckets(width, fromNanos, untilNanos).bucketOf((own - 1) * bucketNanos) + 1;
     }
 }

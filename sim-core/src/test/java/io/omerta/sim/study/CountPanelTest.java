@@ -46,19 +46,33 @@ class CountPanelTest {
         assertFalse(panel(0, 1).isEmpty());
     }
 
+    @Test
+    void categoriesAreMatchedByNameAndOneThatIsLackingCountsAsNothing() {
+        Chart.Bars bars = chart(panel(2, 4), panel(List.of("asleep", "fault"), 10, 6));
+
+        assertEquals(List.of("loss", "fault", "asleep"), bars.categories());
+        assertArrayEquals(new double[] {1, 5, 5}, bars.values()[0]);
+    }
+
+    @Test
+    void categoriesOfOneNameStayApart() {
+        List<String> twice = List.of("loss", "loss");
+
+        assertArrayEquals(
+                new double[] {2, 20},
+                chart(panel(twice, 1, 10), panel(twice, 3, 30)).values()[0]);
+    }
+
     private static Chart.Bars chart(CountPanel... panels) {
         return (Chart.Bars) panels[0].chart(List.of(panels), 0.95);
     }
 
     private static CountPanel panel(double... values) {
+        return panel(List.of("loss", "fault"), values);
+    }
+
+    private static CountPanel panel(List<String> categories, double... values) {
         return new CountPanel(
-                "id",
-                "title",
-                "caption",
-                "reason",
-                Chart.Axis.linear("messages", ""),
-                List.of("loss", "fault"),
-                "dropped",
-                values);
+                "id", "title", "caption", "reason", Chart.Axis.linear("messages", ""), categories, "dropped", values);
     }
 }

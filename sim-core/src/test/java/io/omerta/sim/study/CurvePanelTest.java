@@ -64,6 +64,45 @@ class CurvePanelTest {
         assertThrows(IllegalArgumentException.class, () -> chart(panel(1, 2, 3), panel(1, 2)));
     }
 
+    @Test
+    void curvesAreMatchedByName() {
+        CurvePanel.Curve other = new CurvePanel.Curve("other", new double[] {7, 8, 9}, false);
+        Chart.Lines chart = chart(panel(1, 2, 3), panel(List.of(other, curve(3, 4, 5))));
+
+        assertArrayEquals(new double[] {2, 3, 4}, chart.series().get(0).y());
+        assertEquals("other", chart.series().get(1).name());
+        assertArrayEquals(new double[] {7, 8, 9}, chart.series().get(1).y());
+    }
+
+    @Test
+    void curvesOverOtherAbscissaeAreReadBetweenTheirPoints() {
+        double[] wider = {0, 2, 4};
+        Chart.Series line = chart(panel(0, 10, 20), panel("", wider, false, List.of(curve(0, 20, 40))))
+                .series()
+                .get(0);
+        Chart.Series steps = chart(
+                        panel("", AT, true, List.of(curve(0, 10, 20))),
+                        panel("", wider, true, List.of(curve(0, 20, 40))))
+                .series()
+                .get(0);
+
+        assertArrayEquals(new double[] {0, 1, 2, 4}, line.x());
+        assertArrayEquals(new double[] {0, 10, 20, 40}, line.y());
+        assertArrayEquals(new double[] {0, 5, 20, 40}, steps.y());
+    }
+
+    @Test
+    void curvesInOtherUnitsAreRefused() {
+        List<CurvePanel.Curve> curves = List.of(curve(1, 2, 3));
+
+        assertEquals(
+                "the chart \"id\" has the axes y, x (s) in one replication and y, x (min) in another; give them the same units in all",
+                assertThrows(
+                                IllegalArgumentException.class,
+                                () -> chart(panel("s", AT, false, curves), panel("min", AT, false, curves)))
+                        .getMessage());
+    }
+
     private static Chart.Lines chart(CurvePanel... panels) {
         return (Chart.Lines) panels[0].chart(List.of(panels), 0.95);
     }
@@ -77,16 +116,20 @@ class CurvePanelTest {
     }
 
     private static CurvePanel panel(List<CurvePanel.Curve> curves) {
+        return panel("", AT, false, curves);
+    }
+
+    private static CurvePanel panel(String unit, double[] at, boolean steps, List<CurvePanel.Curve> curves) {
         return new CurvePanel(
                 "id",
                 "title",
                 "caption",
-                Chart.Axis.linear("x", ""),
+                Chart.Axis.linear("x", unit),
                 Chart.Axis.linear("y", ""),
-                AT,
+                at,
                 curves,
                 0,
                 100,
-                false);
+                steps);
     }
 }

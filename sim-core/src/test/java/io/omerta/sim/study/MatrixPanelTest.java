@@ -27,20 +27,27 @@ class MatrixPanelTest {
         assertEquals("ms", map.unit());
     }
 
+    @Test
+    void rowsAndColumnsAreMatchedByName() {
+        Chart.HeatMap map = chart(List.of(
+                panel(List.of("europe"), List.of("a", "b"), new double[][] {{1, 2}}),
+                panel(List.of("japan", "europe"), List.of("b"), new double[][] {{7}, {4}})));
+
+        assertEquals(List.of("europe", "japan"), map.rows());
+        assertArrayEquals(new double[][] {{1, 3}, {Double.NaN, 7}}, map.values());
+    }
+
     private static Chart.HeatMap chart(double[][]... values) {
-        List<Panel> panels = List.of(values).stream()
-                .<Panel>map(matrix -> new MatrixPanel(
-                        "id",
-                        "title",
-                        "caption",
-                        "from",
-                        "to",
-                        "delay",
-                        "ms",
-                        List.of("europe", "japan"),
-                        List.of("a", "b", "c"),
-                        matrix))
-                .toList();
+        return chart(List.of(values).stream()
+                .map(matrix -> panel(List.of("europe", "japan"), List.of("a", "b", "c"), matrix))
+                .toList());
+    }
+
+    private static Chart.HeatMap chart(List<Panel> panels) {
         return (Chart.HeatMap) panels.get(0).chart(panels, 0.95);
+    }
+
+    private static Panel panel(List<String> rows, List<String> columns, double[][] values) {
+        return new MatrixPanel("id", "title", "caption", "from", "to", "delay", "ms", rows, columns, values);
     }
 }

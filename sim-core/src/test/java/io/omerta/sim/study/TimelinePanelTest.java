@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.record.Chart;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TimelinePanelTest {
@@ -50,7 +53,7 @@ class TimelinePanelTest {
     }
 
     @Test
-    void aReplicationThatEndedEarlyCountsAsNothingFromThenOn() {
+    void aReplicationWithoutAnEndCountsAsNothingAfterItsLastBucket() {
         assertArrayEquals(
                 new double[] {4, 3},
                 chart(panel(SECOND, 4), panel(SECOND, 4, 6)).values()[0]);
@@ -92,6 +95,76 @@ class TimelinePanelTest {
     void aTimelineWithoutAmountsIsEmpty() {
         assertTrue(panel(SECOND, 0, 0).isEmpty());
         assertFalse(panel(SECOND, 0, 1).isEmpty());
+    }
+
+    @Test
+    void aReplicationThatHasEndedSaysNothingButOneThatIsSilentDoes() {
+        TimelinePanel longer = observed(0, 20, 40, 60);
+
+        assertArrayEquals(
+                new double[] {4, 6}, chart(observed(0, 10, 40), longer).values()[0]);
+        assertArrayEquals(
+                new double[] {4, 3}, chart(observed(0, 20, 40), longer).values()[0]);
+    }
+
+    @Test
+    void bucketsAtTheEndsHaveTheRateOfThePartThatWasObserved() {
+        assertArrayEquals(
+                new double[] {Double.NaN, 2, 2, 2},
+                chart(observed(14, 37, 0, 12, 20, 14)).values()[0]);
+    }
+
+    @Test
+    void aSliverAtEitherEndGoesWithItsNeighbour() {
+        assertArrayEquals(
+                new double[] {Double.NaN, 3, 5},
+                chart(observed(9, 31, 13, 20, 20, 35)).values()[0]);
+    }
+
+    @Test
+    void noAmountIsLostWhereverObservingBeginsAndEnds() {
+        for (int from = 0; from < 40; from++) {
+            for (int until = from + 1; until < 40; until++) {
+                double[] amounts = new double[until / 10 + 1];
+                for (int second = from; second < until; second++) {
+                    amounts[second / 10] += 3;
+                }
+                List<Double> rates = new ArrayList<>();
+                observed(from, until, amounts).points((series, x, xUnit, y, yUnit) -> rates.add(y));
+
+                assertEquals(Set.of(3.0), Set.copyOf(rates), from + " to " + until);
+            }
+        }
+    }
+
+    @Test
+    void seriesAreMatchedByName() {
+        Chart.StackedAreas chart = chart(named(List.of("inv"), 2), named(List.of("block", "inv"), 10, 4));
+
+        assertEquals(List.of("inv", "block"), chart.series());
+        assertArrayEquals(new double[][] {{3}, {5}}, chart.values());
+    }
+
+    private static TimelinePanel named(List<String> series, double... amounts) {
+        double[][] rows =
+                Arrays.stream(amounts).mapToObj(amount -> new double[] {amount}).toArray(double[][]::new);
+        return new TimelinePanel(
+                "id", "title", "caption", Chart.Axis.linear("messages", "1/s"), 1, series, SECOND, rows);
+    }
+
+    /** In buckets of ten seconds. */
+    private static TimelinePanel observed(long fromSeconds, long untilSeconds, double... amounts) {
+        return new TimelinePanel(
+                "id",
+                "title",
+                "caption",
+                Chart.Axis.linear("messages", "1/s"),
+                1,
+                List.of("inv"),
+                10 * SECOND,
+                new double[][] {amounts},
+                fromSeconds * SECOND,
+                untilSeconds * SECOND);
     }
 
     private static Chart.StackedAreas chart(TimelinePanel... panels) {

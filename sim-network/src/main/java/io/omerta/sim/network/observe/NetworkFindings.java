@@ -29,6 +29,7 @@ public final class NetworkFindings {
             new TrafficTimeline(VirtualTime.MILLISECOND, TrafficTimeline.DEFAULT_INTERVALS);
 
     private Totals warmUp = Totals.NONE;
+    private long beginNanos;
 
     /**
      * Counts of all kinds of message together.
@@ -53,7 +54,8 @@ public final class NetworkFindings {
     public void begin() {
         network.addObserver(delays);
         network.addObserver(timeline);
-        if (network.kernel().now() > 0) {
+        beginNanos = network.kernel().now();
+        if (beginNanos > 0) {
             warmUp = observed();
         }
     }
@@ -104,14 +106,14 @@ public final class NetworkFindings {
                 traffic(
                         "traffic",
                         "Messages over time",
-                        "Messages handed to the network, by kind; mean over replications.",
+                        "Messages handed to the network, by kind",
                         Chart.Axis.linear("messages", "1/s"),
                         1,
                         timeline::messagesSent),
                 traffic(
                         "bandwidth",
                         "Data over time",
-                        "Data handed to the network, by kind of message; mean over replications.",
+                        "Data handed to the network, by kind of message",
                         Chart.Axis.linear("data", "Mbit/s"),
                         8e-6,
                         timeline::bytesSent),
@@ -132,7 +134,7 @@ public final class NetworkFindings {
     }
 
     private Panel traffic(
-            String id, String title, String caption, Chart.Axis y, double unit, AmountsOfKind amountsOfKind) {
+            String id, String title, String what, Chart.Axis y, double unit, AmountsOfKind amountsOfKind) {
         List<String> kinds = new ArrayList<>();
         List<double[]> amounts = new ArrayList<>();
         List<Traffic> traffic = network.traffic();
@@ -142,8 +144,19 @@ public final class NetworkFindings {
                     .mapToDouble(amount -> amount * unit)
                     .toArray());
         }
+        String caption = what + (beginNanos > 0 ? ", after the warm-up" : "")
+                + "; mean over the replications that had not ended.";
         return new TimelinePanel(
-                id, title, caption, y, 1, kinds, timeline.widthNanos(), amounts.toArray(double[][]::new));
+                id,
+                title,
+                caption,
+                y,
+                1,
+                kinds,
+                timeline.widthNanos(),
+                amounts.toArray(double[][]::new),
+                beginNanos,
+                network.kernel().now());
     }
 
     private Panel drops() {

@@ -48,7 +48,7 @@ final class SessionsUnderWay implements StepWatcher {
                 new LevelPanel.Subject(
                         "sessions-under-way",
                         "Sessions under way",
-                        "Sessions that have begun and are neither settled nor given up; mean over replications.",
+                        "Sessions that have begun and are neither settled nor given up; mean over the replications that had not ended.",
                         Chart.Axis.linear("sessions", ""),
                         0,
                         Double.POSITIVE_INFINITY),

@@ -38,7 +38,7 @@ final class SpreadOverTime {
                 new LevelPanel.Subject(
                         "coverage-over-time",
                         "Coverage over time",
-                        "Of all nodes and all rumours that had begun, how many had heard them; mean over replications.",
+                        "Of all nodes and all rumours that had begun, how many had heard them; mean over the replications that had not ended.",
                         Chart.Axis.linear("heard", ""),
                         0,
                         1),
@@ -62,7 +62,7 @@ final class SpreadOverTime {
                 new LevelPanel.Subject(
                         "coverage-over-time",
                         "Coverage over time",
-                        "Nodes that had the newest block; mean over each stretch of time and over replications.",
+                        "Nodes that had the newest block; mean over each stretch of time and over the replications that had not ended.",
                         Chart.Axis.linear("nodes with it", ""),
                         0,
                         1),
@@ -87,7 +87,7 @@ final class SpreadOverTime {
                 new LevelPanel.Subject(
                         "forks",
                         "Forks over time",
-                        "Longest chains at one time: more than one is a fork; mean over replications.",
+                        "Longest chains at one time: more than one is a fork; mean over the replications that had not ended.",
                         Chart.Axis.linear("longest chains", ""),
                         1,
                         Double.POSITIVE_INFINITY),
