@@ -28,8 +28,8 @@ var marks = {
     return rows.reduce((all, row) => all.concat(row), []).filter((value) => value !== null);
   },
 
-  /** @param {!Array<!HTMLElement>} rows @param {*} part */
-  show(rows, part) {
+  /** @param {!Array<!HTMLElement>} rows @param {*} part @param {string} axis what the tracks show */
+  show(rows, part, axis) {
     const table = tools.element("table", "", "marks");
     const body = tools.element("tbody");
     body.append(...rows);
@@ -43,7 +43,7 @@ var marks = {
       });
       part.live.append(more);
     }
-    part.live.append(tools.element("p", part.data.y.label, "axis"));
+    part.live.append(tools.element("p", axis, "axis"));
   },
 
   /** @param {*} part @param {*} look */
@@ -69,7 +69,7 @@ var marks = {
         rows.push(row);
       })
     );
-    marks.show(rows, part);
+    marks.show(rows, part, data.y.label);
   },
 
   /** @param {*} part */
@@ -77,7 +77,10 @@ var marks = {
     const data = part.data;
     const log = data.y.log;
     const ends = marks.finite(data.quantiles).filter((value) => !log || value > 0).concat(data.top === null ? [] : [data.top, data.bottom]);
-    const place = marks.scale(Math.min(...ends), Math.max(...ends), log);
+    const limits = [Math.min(...ends), Math.max(...ends)];
+    const place = marks.scale(limits[0], limits[1], log);
+    // Unlike bars, boxes do not begin at 0.
+    const span = ends.length === 0 ? "" : ", from " + limits.map((limit) => tools.number.format(limit)).join(" to ") + (log ? ", logarithmic" : "");
     const order = data.categories.map((_, i) => i);
     // Of many, the largest are what is looked for.
     if (order.length > marks.ROWS_MAX) order.sort((a, b) => (data.quantiles[b][2] || 0) - (data.quantiles[a][2] || 0));
@@ -95,7 +98,8 @@ var marks = {
         row.append(name, track, tools.element("td", tools.value(q[2], ""), "number"));
         return row;
       }),
-      part
+      part,
+      data.y.label + span
     );
   },
 

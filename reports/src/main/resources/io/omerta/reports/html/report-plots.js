@@ -33,8 +33,9 @@ var plots = {
   columns(data, look) {
     const fit = (ys) => (look.log ? ys.map((y) => (y === null || y <= 0 ? null : y)) : ys);
     if (data.kind === "areas") {
-      const base = data.at.map(() => 0);
-      const lines = data.series.map((line) => ({ y: fit(line.y.map((y, i) => (base[i] += look.hidden.has(line.name) ? 0 : y || 0))) }));
+      // Where one layer was not observed the sum is not known, and the whole stack has a gap.
+      const base = data.at.map((_, i) => (data.series.some((line) => line.y[i] === null) ? null : 0));
+      const lines = data.series.map((line) => ({ y: fit(line.y.map((y, i) => (base[i] === null ? null : (base[i] += look.hidden.has(line.name) ? 0 : y)))) }));
       return { xs: data.at, lines };
     }
     const turn = (ys) => (look.missing ? ys.map((y) => (y === null ? null : 1 - y)) : ys);

@@ -97,6 +97,35 @@ final class InteractionTest {
                         folder));
     }
 
+    @Test
+    void aStackHasAGapWhereNothingWasObserved(@TempDir Path folder) throws Exception {
+        assertEquals(
+                List.of("[null,1,0]", "[null,3,0]"),
+                said(
+                        "plots.columns({kind: 'areas', at: [1, 2, 3], series: [{name: 'a', y: [null, 1, 0]}, {name: 'b', y: [null, 2, 0]}]},"
+                                + " {hidden: new Set()}).lines.forEach(line => say(JSON.stringify(line.y)));",
+                        folder));
+    }
+
+    @Test
+    void boxesSayWhatTheirScaleIs(@TempDir Path folder) throws Exception {
+        Chart boxes = new Chart.Boxes(
+                "reached",
+                "Delays",
+                "",
+                "region",
+                Chart.Axis.logarithmic("delay", "ms"),
+                List.of("near", "far"),
+                new double[][] {{2, 3, 4, 5, 6}, {30, 40, 50, 60, 700}});
+
+        assertEquals(
+                List.of("delay (ms), from 2 to 700, logarithmic"),
+                said(
+                        with(List.of(boxes)),
+                        "say((await shown(document.querySelector('figure'))).querySelector('.live .axis').textContent);",
+                        folder));
+    }
+
     /** A number that has lost its first digits is read as another one. */
     @Test
     void longNumbersAtTheAxesAreWholeAndApart(@TempDir Path folder) throws Exception {
