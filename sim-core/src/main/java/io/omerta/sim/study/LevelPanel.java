@@ -38,7 +38,7 @@ public record LevelPanel(Subject subject, boolean moved, long sliceNanos, long e
 
     @Override
     public void points(SeriesPoints to) {
-        double[] means = means(sliceNanos, integral.length);
+        double[] means = means(sliceNanos, slices(sliceNanos, endNanos));
         for (int i = 0; i < means.length; i++) {
             to.add(
                     subject.title(),
@@ -54,7 +54,7 @@ public record LevelPanel(Subject subject, boolean moved, long sliceNanos, long e
         List<LevelPanel> panels = Panel.cast(all, LevelPanel.class);
         long width = panels.stream().mapToLong(LevelPanel::sliceNanos).max().orElseThrow();
         long end = panels.stream().mapToLong(LevelPanel::endNanos).max().orElseThrow();
-        int slices = (int) ((end + width - 1) / width);
+        int slices = slices(width, end);
         TimeScale scale = TimeScale.forSeconds(end / 1e9);
         double[] at = new double[slices];
         for (int i = 0; i < slices; i++) {
@@ -78,16 +78,16 @@ public record LevelPanel(Subject subject, boolean moved, long sliceNanos, long e
 
     /** The mean level in each of so many slices of another width; NaN after the end. */
     private double[] means(long width, int slices) {
-        int joined = (int) (width / sliceNanos);
+        ObservedBuckets observed = new ObservedBuckets(width, 0, endNanos);
         double[] means = new double[slices];
-        Arrays.fill(means, Double.NaN);
-        for (int i = 0; i < slices && i * width < endNanos; i++) {
-            double sum = 0;
-            for (int k = i * joined; k < Math.min(integral.length, (i + 1) * joined); k++) {
-                sum += integral[k];
-            }
-            means[i] = sum / (Math.min(endNanos, (i + 1) * width) - i * width);
+        for (int k = 0; k < integral.length; k++) {
+            means[observed.bucketOf(k * sliceNanos)] += integral[k];
         }
+        Arrays.setAll(means, i -> observed.nanos(i) > 0 ? means[i] / observed.nanos(i) : Double.NaN);
         return means;
+    }
+
+    private static int slices(long width, long endNanos) {
+        return endNanos == 0 ? 0 : new ObservedBuckets(width, 0, endNanos).bucketOf(endNanos) + 1;
     }
 }

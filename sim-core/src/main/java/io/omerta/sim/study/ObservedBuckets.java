@@ -2,7 +2,7 @@ package io.omerta.sim.study;
 
 /**
  * The equal buckets of time, counted from time 0, that a span of observation covers. Less than half a bucket at either end goes
- * with its neighbour: a run often ends in a burst, whose rate over a sliver of time would dwarf all else.
+ * with its neighbour: a run often ends in a burst, which would fill a sliver of time and dwarf all else.
  */
 final class ObservedBuckets {
     private final long widthNanos;
@@ -28,12 +28,12 @@ final class ObservedBuckets {
     }
 
     /** For how long a bucket was observed; 0 outside of the span. */
-    double seconds(int bucket) {
+    long nanos(int bucket) {
         if (bucket < first || bucket > last) {
             return 0;
         }
         long begin = bucket == first ? fromNanos : bucket * widthNanos;
         long end = bucket == last ? untilNanos : (bucket + 1) * widthNanos;
-        return (end - begin) / 1e9;
+        return end - begin;
     }
 }

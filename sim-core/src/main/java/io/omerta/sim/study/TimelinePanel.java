@@ -57,7 +57,7 @@ public record TimelinePanel(
             double[] sums = new double[buckets];
             addTo(sums, s, observed);
             for (int b = 0; b < buckets; b++) {
-                double seconds = observed.seconds(b);
+                double seconds = observed.nanos(b) / 1e9;
                 if (seconds > 0) {
                     to.add(
                             series.get(s),
@@ -83,7 +83,7 @@ public record TimelinePanel(
         for (int replication = 0; replication < panels.size(); replication++) {
             TimelinePanel panel = panels.get(replication);
             ObservedBuckets observed = new ObservedBuckets(width, panel.fromNanos, panel.untilNanos);
-            Arrays.setAll(seconds, b -> seconds[b] + observed.seconds(b));
+            Arrays.setAll(seconds, b -> seconds[b] + observed.nanos(b) / 1e9);
             for (int s = 0; s < rates.length; s++) {
                 int own = common.place(replication, s);
                 if (own != CommonNames.ABSENT) {

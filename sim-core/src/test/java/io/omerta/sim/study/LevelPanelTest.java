@@ -73,6 +73,14 @@ class LevelPanelTest {
     }
 
     @Test
+    void aSliverAtTheEndGoesWithItsNeighbour() {
+        LevelPanel dropsAtTheEnd = new LevelPanel(NODES, true, 8, 18, new double[] {80, 80, 0});
+
+        assertArrayEquals(
+                new double[] {10, 8}, chart(dropsAtTheEnd).series().get(0).y());
+    }
+
+    @Test
     void whatNeverMovesHasNoChart() {
         LevelTimeline still = new LevelTimeline(10);
         still.set(SECOND, 10);
