@@ -28,7 +28,7 @@ final class PointHints {
                 Rectangle2D area = mark.getArea().getBounds2D();
                 areas.append(String.format(
                         Locale.ROOT,
-                        "<rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" fill=\"none\" pointer-events=\"all\"><title>%s</title></rect>",
+                        "<rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" fill=\"none\" stroke=\"none\" pointer-events=\"all\"><title>%s</title></rect>",
                         area.getX(),
                         area.getY(),
                         area.getWidth(),

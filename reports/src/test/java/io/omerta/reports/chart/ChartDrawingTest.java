@@ -76,6 +76,23 @@ final class ChartDrawingTest {
         assertEquals(chart.caption(), svg.getElementsByTagName("desc").item(0).getTextContent());
     }
 
+    /** What names no stroke of its own inherits the black one of the drawing. */
+    @Test
+    void areasToPointAtCannotBeSeen() {
+        Chart boxes = new Chart.Boxes(
+                "b", "Boxes", "", "region", Chart.Axis.linear("delay", "ms"), List.of("near"), new double[][] {
+                    {1, 2, 3, 4, 5}
+                });
+
+        Element hint = (Element) Xml.parse(ChartDrawing.of(boxes).svg("c"))
+                .getElementsByTagName("title")
+                .item(1);
+        Element area = (Element) hint.getParentNode();
+
+        assertEquals("near: 3 ms, quantiles 1 · 2 · 3 · 4 · 5", hint.getTextContent());
+        assertEquals(List.of("none", "none"), List.of(area.getAttribute("fill"), area.getAttribute("stroke")));
+    }
+
     @ParameterizedTest
     @MethodSource("samples")
     void everyIdStartsWithThePrefix(Chart chart) {
