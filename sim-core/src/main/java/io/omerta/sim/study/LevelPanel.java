@@ -4,6 +4,8 @@ import io.omerta.sim.record.Chart;
 import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * How a quantity stood over virtual time, drawn as the mean over replications with a band; a replication that has ended says
@@ -13,8 +15,10 @@ import java.util.List;
  * @param sliceNanos width of a slice of time: in all replications a power of two times the same
  * @param endNanos when the replication ended
  * @param integral the level times nanoseconds, by slice
+ * @param lastLevel where it stood from the last slice to the end
  */
-public record LevelPanel(Subject subject, boolean moved, long sliceNanos, long endNanos, double[] integral)
+public record LevelPanel(
+        Subject subject, boolean moved, long sliceNanos, long endNanos, double[] integral, double lastLevel)
         implements Panel {
     /**
      * What is drawn.
@@ -38,14 +42,11 @@ public record LevelPanel(Subject subject, boolean moved, long sliceNanos, long e
 
     @Override
     public void points(SeriesPoints to) {
-        double[] means = means(sliceNanos, slices(sliceNanos, endNanos));
+        Slices slices = new Slices(sliceNanos, endNanos);
+        double[] middles = slices.middlesNanos();
+        double[] means = means(slices);
         for (int i = 0; i < means.length; i++) {
-            to.add(
-                    subject.title(),
-                    (i + 0.5) * sliceNanos / 1e9,
-                    "s",
-                    means[i],
-                    subject.y().unit());
+            to.add(subject.title(), middles[i] / 1e9, "s", means[i], subject.y().unit());
         }
     }
 
@@ -54,12 +55,11 @@ public record LevelPanel(Subject subject, boolean moved, long sliceNanos, long e
         List<LevelPanel> panels = Panel.cast(all, LevelPanel.class);
         long width = panels.stream().mapToLong(LevelPanel::sliceNanos).max().orElseThrow();
         long end = panels.stream().mapToLong(LevelPanel::endNanos).max().orElseThrow();
-        int slices = slices(width, end);
+        Slices slices = new Slices(width, end);
         TimeScale scale = TimeScale.forSeconds(end / 1e9);
-        double[] at = new double[slices];
-        for (int i = 0; i < slices; i++) {
-            at[i] = (i + 0.5) * width / 1e9 / scale.seconds();
-        }
+        double[] at = Arrays.stream(slices.middlesNanos())
+                .map(nanos -> nanos / 1e9 / scale.seconds())
+                .toArray();
         List<Panel> curves = panels.stream()
                 .<Panel>map(panel -> new CurvePanel(
                         subject.id(),
@@ -68,7 +68,7 @@ public record LevelPanel(Subject subject, boolean moved, long sliceNanos, long e
                         Chart.Axis.linear(Chart.VIRTUAL_TIME, scale.unit()),
                         subject.y(),
                         at,
-                        List.of(new CurvePanel.Curve(subject.title(), panel.means(width, slices), false)),
+                        List.of(new CurvePanel.Curve(subject.title(), panel.means(slices), false)),
                         subject.low(),
                         subject.high(),
                         false))
@@ -76,18 +76,47 @@ public record LevelPanel(Subject subject, boolean moved, long sliceNanos, long e
         return curves.get(0).chart(curves, level);
     }
 
-    /** The mean level in each of so many slices of another width; NaN after the end. */
-    private double[] means(long width, int slices) {
-        ObservedBuckets observed = new ObservedBuckets(width, 0, endNanos);
-        double[] means = new double[slices];
+    /** The mean level in each of the slices, which are no narrower than the own; NaN after the end. */
+    private double[] means(Slices slices) {
+        ObservedBuckets narrow = slices.narrow(endNanos);
+        double[] sums = new double[slices.narrowCount()];
         for (int k = 0; k < integral.length; k++) {
-            means[observed.bucketOf(k * sliceNanos)] += integral[k];
+            sums[narrow.bucketOf(k * sliceNanos)] += integral[k];
         }
-        Arrays.setAll(means, i -> observed.nanos(i) > 0 ? means[i] / observed.nanos(i) : Double.NaN);
-        return means;
+        long stillFrom = Math.min(endNanos, integral.length * sliceNanos);
+        Arrays.setAll(sums, i -> sums[i] + lastLevel * narrow.nanosAfter(stillFrom, i));
+        return DoubleStream.concat(
+                        IntStream.range(0, sums.length)
+                                .mapToDouble(i -> narrow.nanos(i) > 0 ? sums[i] / narrow.nanos(i) : Double.NaN),
+                        slices.wideMiddlesNanos().map(middle -> middle <= endNanos ? lastLevel : Double.NaN))
+                .toArray();
     }
 
-    private static int slices(long width, long endNanos) {
-        return endNanos == 0 ? 0 : new ObservedBuckets(width, 0, endNanos).bucketOf(endNanos) + 1;
+    /** As many narrow slices as a timeline has, in which all changes lie, and wide ones from there to the end. */
+    private record Slices(long widthNanos, long endNanos) {
+        ObservedBuckets narrow(long untilNanos) {
+            return new ObservedBuckets(widthNanos, 0, Math.min(untilNanos, widthNanos * LevelTimeline.SLICES));
+        }
+
+        int narrowCount() {
+            return endNanos == 0 ? 0 : narrow(endNanos).bucketOf(endNanos) + 1;
+        }
+
+        DoubleStream wideMiddlesNanos() {
+            double wide = widthNanos;
+            while (wide * LevelTimeline.SLICES < endNanos) {
+                wide *= 2;
+            }
+            double step = wide;
+            return DoubleStream.iterate(step / 2, middle -> middle <= endNanos, middle -> middle + step)
+                    .filter(middle -> middle > widthNanos * LevelTimeline.SLICES);
+        }
+
+        double[] middlesNanos() {
+            return DoubleStream.concat(
+                            IntStream.range(0, narrowCount()).mapToDouble(i -> (i + 0.5) * widthNanos),
+                            wideMiddlesNanos())
+                    .toArray();
+        }
     }
 }

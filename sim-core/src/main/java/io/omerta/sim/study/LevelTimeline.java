@@ -4,10 +4,12 @@ import java.util.Arrays;
 
 /**
  * How a quantity stands while virtual time goes on, such as the number of nodes that are up: its integral over equal slices of
- * time. There are never more slices than a chart can show: when time outgrows them, they become twice as wide.
+ * time. There are never more slices than a chart can show: when a change comes after the last, they become twice as wide.
+ * A long rest at the end of a run leaves them as they are.
  */
 public final class LevelTimeline {
-    private static final int SLICES = 240;
+    static final int SLICES = 240;
+
     private static final long NARROWEST_NANOS = 1_000_000;
 
     private final double[] integral = new double[SLICES];
@@ -61,8 +63,9 @@ public final class LevelTimeline {
      * @param endNanos when the replication ended
      */
     public LevelPanel panel(LevelPanel.Subject subject, long endNanos) {
-        until(Math.max(now, endNanos));
+        long end = Math.max(now, endNanos);
+        until(Math.min(end, sliceNanos * SLICES));
         int slices = (int) ((now + sliceNanos - 1) / sliceNanos);
-        return new LevelPanel(subject, moved, sliceNanos, now, Arrays.copyOf(integral, slices));
+        return new LevelPanel(subject, moved, sliceNanos, end, Arrays.copyOf(integral, slices), level);
     }
 }

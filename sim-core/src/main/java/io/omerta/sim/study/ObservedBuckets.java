@@ -29,11 +29,16 @@ final class ObservedBuckets {
 
     /** For how long a bucket was observed; 0 outside of the span. */
     long nanos(int bucket) {
+        return nanosAfter(fromNanos, bucket);
+    }
+
+    /** How much of that lies after a moment. */
+    long nanosAfter(long timeNanos, int bucket) {
         if (bucket < first || bucket > last) {
             return 0;
         }
         long begin = bucket == first ? fromNanos : bucket * widthNanos;
         long end = bucket == last ? untilNanos : (bucket + 1) * widthNanos;
-        return end - begin;
+        return Math.max(0, end - Math.max(begin, timeNanos));
     }
 }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.record.Chart;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LevelPanelTest {
@@ -74,10 +76,30 @@ class LevelPanelTest {
 
     @Test
     void aSliverAtTheEndGoesWithItsNeighbour() {
-        LevelPanel dropsAtTheEnd = new LevelPanel(NODES, true, 8, 18, new double[] {80, 80, 0});
+        LevelPanel dropsAtTheEnd = new LevelPanel(NODES, true, 8, 18, new double[] {80, 80, 0}, 0);
 
         assertArrayEquals(
                 new double[] {10, 8}, chart(dropsAtTheEnd).series().get(0).y());
+    }
+
+    @Test
+    void aLongRestAtTheEndLeavesWhatHappenedBeforeInDetail() {
+        LevelTimeline busy = new LevelTimeline(0);
+        busy.set(10 * SECOND, 8);
+        busy.set(100 * SECOND, 2);
+        LevelTimeline brief = new LevelTimeline(0);
+        brief.set(SECOND, 4);
+
+        Chart.Lines chart = chart(busy.panel(NODES, 86_400 * SECOND), brief.panel(NODES, 43_200 * SECOND));
+
+        assertEquals("h", chart.x().unit());
+        Chart.Series line = chart.series().get(0);
+        assertEquals(24, line.x()[line.x().length - 1], 0.2);
+        assertTrue(line.x().length <= 2 * LevelTimeline.SLICES);
+        Map.of(5, 2.0, 12, 6.0, 98, 6.0, 102, 3.0, 40_000, 3.0, 50_000, 2.0).forEach((second, mean) -> {
+            int next = -1 - Arrays.binarySearch(line.x(), second / 3_600.0);
+            assertEquals(mean, line.y()[next], 1e-9, "at " + second + " s");
+        });
     }
 
     @Test
