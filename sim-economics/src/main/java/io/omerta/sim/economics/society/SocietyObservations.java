@@ -43,7 +43,10 @@ final class SocietyObservations {
                 run.today().clusterPrevalence());
         double[] failure = run.history().of(Series.VERIFICATION_FAILURE);
         add("verification.failure", "part of verified trades that failed, last day", failure[failure.length - 1]);
-        add("verification.failure.month", "the same, mean of the last 30 days", lately(failure));
+        add(
+                "verification.failure.month",
+                "part of verified trades that failed, mean of the last 30 days",
+                lately(failure));
         double[] hoarding = run.history().of(Series.HOARDING);
         add("hoarding.prevalence", "part that counts as hoarding, last day", hoarding[hoarding.length - 1]);
         add("accusations.accepted", "accusations that counted", society.gate().accepted());

@@ -186,7 +186,7 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
                 new Observation("kademlia.hops", "mean hops to the node", "", hops.mean()),
                 new Observation(
                         "kademlia.hops_theory",
-                        "the same on the random graph of Cai and Devroye (2013), asking one node at a time",
+                        "mean hops on the random graph of Cai and Devroye (2013), asking one node at a time",
                         "",
                         ended == 0 ? Double.NaN : HopTheory.hops(network.nodes(), spec.bucket())),
                 new Observation("kademlia.requests", "requests of a lookup", "", messages.mean()),

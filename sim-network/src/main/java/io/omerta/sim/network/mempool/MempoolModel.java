@@ -167,7 +167,7 @@ final class MempoolModel implements ReplicationModel, NodeLifecycle {
                         waits[CLASSES - 1].mean()),
                 new Observation(
                         "mempool.wait_highest_theory",
-                        "the same by Huberman et al. (2021)",
+                        "mean wait at the highest fees by Huberman et al. (2021)",
                         "blocks",
                         theory(CLASSES - 1)),
                 new Observation(
@@ -176,7 +176,10 @@ final class MempoolModel implements ReplicationModel, NodeLifecycle {
                         "blocks",
                         waits[5].mean()),
                 new Observation(
-                        "mempool.wait_median_theory", "the same by Huberman et al. (2021)", "blocks", theory(5)));
+                        "mempool.wait_median_theory",
+                        "mean wait above the median fee by Huberman et al. (2021)",
+                        "blocks",
+                        theory(5)));
     }
 
     @Override

@@ -189,7 +189,7 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
                         height == 0 ? Double.NaN : selfishBlocks / height),
                 new Observation(
                         "mining.selfish_revenue_theory",
-                        "the same by Eyal and Sirer (2014), for one selfish pool and the given gamma",
+                        "share of selfish miners' blocks by Eyal and Sirer (2014), for one selfish pool and the given gamma",
                         "",
                         SelfishRevenue.of(selfishPower, spec.gamma())),
                 new Observation(

@@ -131,7 +131,7 @@ final class PaymentFindings {
                 "",
                 society.locks().size()));
         seen.add(new Observation(
-                "payments.counting", "of them, that count with some honest peer", "", ifAudited(countingLocks)));
+                "payments.counting", "locks that count with some honest peer", "", ifAudited(countingLocks)));
         seen.add(new Observation("payments.sold", "locks that were served", "", ifAudited(sold)));
         seen.add(new Observation(
                 "payments.refused", "locks of honest consumers that were not served", "", ifAudited(refused)));

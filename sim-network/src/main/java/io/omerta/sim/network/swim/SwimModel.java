@@ -226,7 +226,7 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
                         "swim.first_probe", "whole periods until somebody probes a failed member", "", probes.mean()),
                 new Observation(
                         "swim.first_probe_theory",
-                        "the same by Das et al. (2002): e / (e - 1) in large groups",
+                        "periods until the first probe by Das et al. (2002): e / (e - 1) in large groups",
                         "",
                         1 / (1 - StrictMath.pow(1 - 1 / others, others))),
                 new Observation(

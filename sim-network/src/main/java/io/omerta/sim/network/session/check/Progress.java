@@ -131,7 +131,8 @@ public final class Progress implements SessionCheck {
                 .orElse(Double.NaN);
         return List.of(
                 new Observation("recovery.sessions", "sessions begun after the last fault", "", ends.size()),
-                new Observation("recovery.completed", "of these, sessions that came to their end", "", ended),
+                new Observation(
+                        "recovery.completed", "sessions begun after the last fault that came to their end", "", ended),
                 new Observation("recovery.time", "mean time that took", "s", seconds));
     }
 }
