@@ -9,6 +9,7 @@ import io.omerta.sim.study.CurvePanel.Curve;
 import io.omerta.sim.study.Panel;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -58,9 +59,13 @@ final class SocietyPanels {
                 false);
     }
 
+    /** Consumers come last: they earn no trust by trade, and a report of many variants begins with the first curve. */
     private CurvePanel trust() {
+        List<Role> roles = Arrays.stream(Role.values())
+                .sorted(Comparator.comparing(role -> role == Role.CONSUMER))
+                .toList();
         List<Curve> curves = new ArrayList<>();
-        for (Role role : Role.values()) {
+        for (Role role : roles) {
             double[] days = history.trust(role);
             if (!Arrays.stream(days).allMatch(Double::isNaN)) {
                 curves.add(new Curve(role.plural(), thinned(days, 1), false));

@@ -16,14 +16,18 @@ import io.omerta.sim.economics.society.script.Overselling;
 import io.omerta.sim.economics.society.script.Scripts;
 import io.omerta.sim.economics.society.script.SybilExplosion;
 import io.omerta.sim.economics.society.script.Whitewashing;
+import io.omerta.sim.economics.study.Replicated;
 import io.omerta.sim.economics.trust.AccusationRules;
 import io.omerta.sim.economics.trust.TrustParameters;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.QueueKind;
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.CurvePanel;
 import io.omerta.sim.study.ReplicationModel;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -76,6 +80,18 @@ class SocietyTest {
         Map<String, Double> trust = new TreeMap<>(seen);
         trust.keySet().removeIf(name -> !name.startsWith("trust.") && !name.startsWith("cluster."));
         return trust;
+    }
+
+    @Test
+    void theFirstCurveIsTheTrustOfThoseWhoEarnIt() {
+        SocietyStudy study = new SocietyStudy(
+                SybilExplosion.THIRTY, 300, null, EconomyRules.CONNECTED, Levers.PUBLISHED, Against.NOTHING);
+        CurvePanel first = (CurvePanel)
+                Replicated.cut(study, 200 * VirtualTime.DAY).panels().get(0);
+
+        assertEquals(
+                List.of("honest providers", "attackers", "consumers"),
+                first.curves().stream().map(CurvePanel.Curve::name).toList());
     }
 
     @TestFactory
