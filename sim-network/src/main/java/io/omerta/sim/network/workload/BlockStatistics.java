@@ -93,7 +93,8 @@ final class BlockStatistics {
                         "propagation",
                         "Block propagation",
                         "Fraction of nodes that have a block, by the time since it was found; mean over the blocks of a"
-                                + " replication, then over replications, with a pointwise confidence band.",
+                                + " replication, then over replications, with a pointwise confidence band. Metrics of the time to a share"
+                                + " of the nodes leave out blocks that never got so far.",
                         "nodes with the block",
                         "all blocks",
                         times,
