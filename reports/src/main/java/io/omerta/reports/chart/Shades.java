@@ -42,8 +42,8 @@ record Shades(List<Highlights.Stretch> stretches) {
     private static final Color LASTING = new Color(0xE6, 0x9F, 0x00, 0x18);
 
     static Shades of(Chart.Axis x, List<Highlights.Stretch> stretches) {
-        Double second = VirtualTimes.SECONDS.get(x.unit());
-        if (!TIMES.contains(x.label()) || second == null) {
+        double second = x.secondsPerUnit();
+        if (!TIMES.contains(x.label()) || Double.isNaN(second)) {
             return new Shades(List.of());
         }
         return new Shades(stretches.stream()

@@ -4,15 +4,11 @@ import io.omerta.sim.record.Chart;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Charts over virtual time, which are read together: on one axis, in one unit, up to the last time at which any of them moves. */
 final class VirtualTimes {
-    /** Length of the units of time that axes have. */
-    static final Map<String, Double> SECONDS = Map.of("ms", 1e-3, "s", 1.0, "min", 60.0, "h", 3_600.0, "d", 86_400.0);
-
     private static final double ROOM = 1.05;
 
     /** An axis is cut only where that gives the rest at least this much more room. */
@@ -22,7 +18,7 @@ final class VirtualTimes {
 
     static boolean isOver(Chart chart) {
         Chart.Axis x = axis(chart);
-        return x != null && x.label().equals(Chart.VIRTUAL_TIME) && SECONDS.containsKey(x.unit());
+        return x != null && x.label().equals(Chart.VIRTUAL_TIME) && !Double.isNaN(x.secondsPerUnit());
     }
 
     private static Chart.@Nullable Axis axis(Chart chart) {
@@ -32,8 +28,7 @@ final class VirtualTimes {
     }
 
     private static double seconds(Chart chart) {
-        return Objects.requireNonNull(
-                SECONDS.get(Objects.requireNonNull(axis(chart)).unit()));
+        return Objects.requireNonNull(axis(chart)).secondsPerUnit();
     }
 
     /** The same charts, those over virtual time in the largest unit that any of them has. */

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +23,12 @@ final class VariantCharts {
     /** So many charts over time can be compared as panels of one figure. */
     private static final int MOST_PANELS = 9;
 
-    /** Length of the units of time that axes have. */
-    private static final Map<String, Double> SECONDS =
-            Map.of("ms", 1e-3, "s", 1.0, "min", 60.0, "h", 3600.0, "d", 86_400.0);
-
     private final int variants;
     private final Map<String, Chart> charts = new LinkedHashMap<>();
+
+    /** The panels of each figure of stacked areas, by its identifier. */
+    private final Map<String, List<Chart.StackedAreas>> stacks = new LinkedHashMap<>();
+
     private boolean leftOut;
 
     VariantCharts(int variants) {
@@ -45,6 +44,9 @@ final class VariantCharts {
             } else if (variants <= FEW || chart instanceof Chart.StackedAreas && variants <= MOST_PANELS) {
                 Chart named = named(chart, variant + "-" + chart.id(), chart.title() + " (" + variant + ")");
                 charts.put(named.id(), named);
+                if (named instanceof Chart.StackedAreas areas) {
+                    stacks.computeIfAbsent(chart.id(), id -> new ArrayList<>()).add(areas);
+                }
             } else if (!(chart instanceof Chart.Bars bars) || !addBeside(variant, bars)) {
                 leftOut = true;
             }
@@ -127,17 +129,17 @@ final class VariantCharts {
         if (one.equals(two)) {
             return one;
         }
-        Double first = SECONDS.get(one.unit());
-        Double second = SECONDS.get(two.unit());
+        double first = one.secondsPerUnit();
+        double second = two.secondsPerUnit();
         boolean alike = one.label().equals(two.label()) && one.logarithmic() == two.logarithmic();
-        return !alike || first == null || second == null ? null : first > second ? one : two;
+        return !alike || Double.isNaN(first) || Double.isNaN(second) ? null : first > second ? one : two;
     }
 
     private static List<Chart.Series> rescaled(Chart.Lines lines, Chart.Axis x) {
         if (lines.x().equals(x)) {
             return lines.series();
         }
-        double factor = seconds(lines.x()) / seconds(x);
+        double factor = lines.x().secondsPerUnit() / x.secondsPerUnit();
         return lines.series().stream()
                 .map(series -> new Chart.Series(
                         series.name(),
@@ -147,10 +149,6 @@ final class VariantCharts {
                         series.high(),
                         series.dashed()))
                 .toList();
-    }
-
-    private static double seconds(Chart.Axis axis) {
-        return Objects.requireNonNull(SECONDS.get(axis.unit()), axis.unit());
     }
 
     private static Chart named(Chart chart, String id, String title) {
@@ -190,7 +188,9 @@ final class VariantCharts {
     }
 
     List<Chart> all() {
-        return charts.values().stream()
+        Map<String, Chart> shown = new LinkedHashMap<>(charts);
+        stacks.values().forEach(panels -> CommonSlices.of(panels).forEach(panel -> shown.put(panel.id(), panel)));
+        return shown.values().stream()
                 .map(chart ->
                         chart instanceof Chart.Lines lines && lines.x().label().equals(ArrivalPanel.SINCE_START)
                                 ? toTheEnd(lines)

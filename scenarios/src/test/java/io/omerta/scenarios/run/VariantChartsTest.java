@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.study.ArrivalPanel;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,35 @@ class VariantChartsTest {
                 List.of(lines, bars().id()),
                 List.of(charts.all().get(0), charts.all().get(1).id()));
         assertEquals(List.of(), charts.notes());
+    }
+
+    @Test
+    void equalBurstsAreEquallyHighHoweverWideTheSlicesOfTheirVariants() {
+        VariantCharts charts = new VariantCharts(3);
+        charts.add("a", List.of(traffic("s", 15, 0, 0, 8, 0, 1, 1, 1, 1, 6)));
+        charts.add("b", List.of(traffic("min", 1, 2, 2)));
+        charts.add("brief", List.of(traffic("s", 1, 9, 0)));
+
+        List<Chart.StackedAreas> shown =
+                charts.all().stream().map(Chart.StackedAreas.class::cast).toList();
+        assertArrayEquals(new double[] {30, 90}, shown.get(0).at());
+        assertArrayEquals(new double[] {2, 2}, shown.get(0).values()[0]);
+        assertArrayEquals(new double[] {2, 2}, shown.get(1).values()[0]);
+        assertArrayEquals(new double[] {9, 0}, shown.get(2).values()[0]);
+    }
+
+    private static Chart traffic(String unit, double slice, double... rates) {
+        double[] at = new double[rates.length];
+        Arrays.setAll(at, i -> (i + 0.5) * slice);
+        return new Chart.StackedAreas(
+                "traffic",
+                "Traffic",
+                "",
+                Chart.Axis.linear(Chart.VIRTUAL_TIME, unit),
+                Chart.Axis.linear("messages", "1/s"),
+                List.of("ping"),
+                at,
+                new double[][] {rates});
     }
 
     @Test

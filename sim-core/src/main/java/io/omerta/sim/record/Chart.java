@@ -25,6 +25,18 @@ public sealed interface Chart {
         public static Axis logarithmic(String label, String unit) {
             return new Axis(label, unit, true);
         }
+
+        /** The length of its unit; NaN if that is none of time. */
+        public double secondsPerUnit() {
+            return switch (unit) {
+                case "ms" -> 1e-3;
+                case "s" -> 1;
+                case "min" -> 60;
+                case "h" -> 3_600;
+                case "d" -> 86_400;
+                default -> Double.NaN;
+            };
+        }
     }
 
     /**
