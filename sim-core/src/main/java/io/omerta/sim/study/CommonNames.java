@@ -1,7 +1,6 @@
 package io.omerta.sim.study;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ final class CommonNames {
     }
 
     private static List<Name> numbered(List<String> texts) {
-        Map<String, Integer> seen = new HashMap<>();
+        Map<String, Integer> seen = new LinkedHashMap<>();
         return texts.stream()
                 .map(text -> new Name(text, seen.merge(text, 1, Integer::sum)))
                 .toList();
