@@ -113,6 +113,10 @@ public record TimelinePanel(
     /** How many buckets of a width it takes to hold the amounts. */
     private int bucketsOf(long width) {
         int own = amounts.length == 0 ? 0 : amounts[0].length;
-        return own == 0 ? 0 : new ObservedBuckets(width, fromNanos, untilNanos).bucketOf((own - 1) * bucketNanos) + 1;
+        // Buckets widen with amounts: without any, a long warm-up would take billions.
+        if (own == 0 || (fromNanos > 0 && isEmpty())) {
+            return 0;
+        }
+        return new ObservedBuckets(width, fromNanos, untilNanos).bucketOf((own - 1) * bucketNanos) + 1;
     }
 }

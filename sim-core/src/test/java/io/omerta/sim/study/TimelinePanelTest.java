@@ -138,6 +138,28 @@ class TimelinePanelTest {
     }
 
     @Test
+    void silenceAfterALongWarmUpTakesNoRoom() {
+        long year = 365 * 86_400 * SECOND;
+        TimelinePanel silent = new TimelinePanel(
+                "id",
+                "title",
+                "caption",
+                Chart.Axis.linear("messages", "1/s"),
+                1,
+                List.of("inv"),
+                1_000_000,
+                new double[][] {{0}},
+                year,
+                2 * year);
+        List<Double> rates = new ArrayList<>();
+
+        silent.points((series, x, xUnit, y, yUnit) -> rates.add(y));
+
+        assertEquals(List.of(), rates);
+        assertEquals(0, chart(silent).at().length);
+    }
+
+    @Test
     void seriesAreMatchedByName() {
         Chart.StackedAreas chart = chart(named(List.of("inv"), 2), named(List.of("block", "inv"), 10, 4));
 
