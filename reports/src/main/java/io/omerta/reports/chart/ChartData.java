@@ -182,7 +182,7 @@ public final class ChartData {
 
     private void axis(String name, Chart.Axis axis, boolean logarithmic) throws IOException {
         json.writeObjectFieldStart(name);
-        json.writeStringField("label", ChartStyle.axisLabel(axis));
+        json.writeStringField("label", axis.text());
         json.writeStringField("unit", axis.unit());
         json.writeBooleanField("log", logarithmic);
         json.writeEndObject();

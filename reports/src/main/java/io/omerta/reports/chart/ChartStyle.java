@@ -1,7 +1,6 @@
 package io.omerta.reports.chart;
 
 import io.omerta.reports.text.NumberText;
-import io.omerta.sim.record.Chart;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
@@ -87,17 +86,6 @@ final class ChartStyle {
 
     static Color translucent(Color colour, int alpha) {
         return new Color(colour.getRed(), colour.getGreen(), colour.getBlue(), alpha);
-    }
-
-    static String axisLabel(String label, String unit) {
-        if (unit.isBlank()) {
-            return label;
-        }
-        return label.isBlank() ? unit : label + " (" + unit + ")";
-    }
-
-    static String axisLabel(Chart.Axis axis) {
-        return axisLabel(axis.label(), axis.unit());
     }
 
     /** Width in SVG units; a viewer's own font may be a little narrower or wider. */

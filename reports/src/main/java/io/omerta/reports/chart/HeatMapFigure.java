@@ -103,7 +103,8 @@ final class HeatMapFigure {
     private static Title colourScale(Chart.HeatMap chart, ColourRamp ramp) {
         NumberAxis axis = new NumberAxis();
         axis.setStandardTickUnits(new DecimalTicks(false));
-        ChartStyle.styleAxis(axis, ChartStyle.axisLabel(chart.valueLabel(), chart.unit()), HEIGHT_MIN * 0.7);
+        ChartStyle.styleAxis(
+                axis, Chart.Axis.linear(chart.valueLabel(), chart.unit()).text(), HEIGHT_MIN * 0.7);
         axis.setRange(ramp.getLowerBound(), ramp.getUpperBound());
         PaintScaleLegend legend = new PaintScaleLegend(ramp, axis);
         legend.setPosition(RectangleEdge.RIGHT);

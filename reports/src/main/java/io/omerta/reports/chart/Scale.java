@@ -154,7 +154,7 @@ final class Scale {
 
     private ValueAxis axis(boolean tight, boolean fromZero, double labelRoom) {
         ValueAxis fitted = logarithmic ? logarithmicAxis(tight) : linearAxis(tight, fromZero);
-        ChartStyle.styleAxis(fitted, ChartStyle.axisLabel(axis), labelRoom);
+        ChartStyle.styleAxis(fitted, axis.text(), labelRoom);
         return fitted;
     }
 

@@ -26,6 +26,14 @@ public sealed interface Chart {
             return new Axis(label, unit, true);
         }
 
+        /** Its label with its unit, as people read it. */
+        public String text() {
+            if (unit.isBlank()) {
+                return label;
+            }
+            return label.isBlank() ? unit : label + " (" + unit + ")";
+        }
+
         /** The length of its unit; NaN if that is none of time. */
         public double secondsPerUnit() {
             return switch (unit) {

@@ -5,8 +5,6 @@ import io.omerta.sim.stats.PointwiseBand;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Curves; drawn as their mean with a pointwise band. They are matched by name; a replication that lacks one says nothing of it.
@@ -80,9 +78,7 @@ public record CurvePanel(
     }
 
     private String axes() {
-        return Stream.of(y, x)
-                .map(axis -> axis.label() + (axis.unit().isEmpty() ? "" : " (" + axis.unit() + ")"))
-                .collect(Collectors.joining(", "));
+        return y.text() + ", " + x.text();
     }
 
     /** One curve of all replications that have it. */

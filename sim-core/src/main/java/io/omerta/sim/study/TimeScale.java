@@ -1,5 +1,8 @@
 package io.omerta.sim.study;
 
+import io.omerta.sim.record.Chart;
+import java.util.stream.Stream;
+
 /**
  * A unit of time that suits an axis.
  *
@@ -9,15 +12,14 @@ package io.omerta.sim.study;
 public record TimeScale(String unit, double seconds) {
     /** The largest unit of which the span holds at least two. */
     public static TimeScale forSeconds(double span) {
-        if (span >= 2 * 86_400) {
-            return new TimeScale("d", 86_400);
-        }
-        if (span >= 2 * 3_600) {
-            return new TimeScale("h", 3_600);
-        }
-        if (span >= 2 * 60) {
-            return new TimeScale("min", 60);
-        }
-        return span >= 2 ? new TimeScale("s", 1) : new TimeScale("ms", 1e-3);
+        return Stream.of("d", "h", "min", "s")
+                .map(TimeScale::of)
+                .filter(scale -> span >= 2 * scale.seconds)
+                .findFirst()
+                .orElse(of("ms"));
+    }
+
+    private static TimeScale of(String unit) {
+        return new TimeScale(unit, Chart.Axis.linear("", unit).secondsPerUnit());
     }
 }

@@ -52,19 +52,11 @@ public record TimelinePanel(
     @Override
     public void points(SeriesPoints to) {
         ObservedBuckets observed = new ObservedBuckets(bucketNanos, fromNanos, untilNanos);
-        int buckets = bucketsOf(bucketNanos);
-        for (int s = 0; s < series.size(); s++) {
-            double[] sums = new double[buckets];
-            addTo(sums, s, observed);
-            for (int b = 0; b < buckets; b++) {
-                double seconds = observed.nanos(b) / 1e9;
-                if (seconds > 0) {
-                    to.add(
-                            series.get(s),
-                            (b + 0.5) * (bucketNanos / 1e9),
-                            "s",
-                            sums[b] * perSeconds / seconds,
-                            y.unit());
+        double[][] rates = rates(List.of(this), new CommonNames(List.of(series)), bucketNanos, bucketsOf(bucketNanos));
+        for (int s = 0; s < rates.length; s++) {
+            for (int b = 0; b < rates[s].length; b++) {
+                if (observed.nanos(b) > 0) {
+                    to.add(series.get(s), (b + 0.5) * (bucketNanos / 1e9), "s", rates[s][b], y.unit());
                 }
             }
         }
@@ -78,6 +70,16 @@ public record TimelinePanel(
         long width = panels.stream().mapToLong(TimelinePanel::bucketNanos).max().orElse(bucketNanos);
         int buckets =
                 panels.stream().mapToInt(panel -> panel.bucketsOf(width)).max().orElse(0);
+        double[][] rates = rates(panels, common, width, buckets);
+        TimeScale scale = TimeScale.forSeconds(buckets * (width / 1e9));
+        double[] at = new double[buckets];
+        Arrays.setAll(at, b -> (b + 0.5) * width / 1e9 / scale.seconds());
+        return new Chart.StackedAreas(
+                id, title, caption, Chart.Axis.linear(Chart.VIRTUAL_TIME, scale.unit()), y, common.names(), at, rates);
+    }
+
+    /** By series and bucket; NaN where none of the replications was observed. */
+    private double[][] rates(List<TimelinePanel> panels, CommonNames common, long width, int buckets) {
         double[][] rates = new double[common.names().size()][buckets];
         double[] seconds = new double[buckets];
         for (int replication = 0; replication < panels.size(); replication++) {
@@ -94,11 +96,7 @@ public record TimelinePanel(
         for (double[] row : rates) {
             Arrays.setAll(row, b -> seconds[b] > 0 ? row[b] * perSeconds / seconds[b] : Double.NaN);
         }
-        TimeScale scale = TimeScale.forSeconds(buckets * (width / 1e9));
-        double[] at = new double[buckets];
-        Arrays.setAll(at, b -> (b + 0.5) * width / 1e9 / scale.seconds());
-        return new Chart.StackedAreas(
-                id, title, caption, Chart.Axis.linear(Chart.VIRTUAL_TIME, scale.unit()), y, common.names(), at, rates);
+        return rates;
     }
 
     /** Adds the amounts of one of the own series to buckets that are as wide as the own, or wider. */

@@ -140,17 +140,7 @@ class TimelinePanelTest {
     @Test
     void silenceAfterALongWarmUpTakesNoRoom() {
         long year = 365 * 86_400 * SECOND;
-        TimelinePanel silent = new TimelinePanel(
-                "id",
-                "title",
-                "caption",
-                Chart.Axis.linear("messages", "1/s"),
-                1,
-                List.of("inv"),
-                1_000_000,
-                new double[][] {{0}},
-                year,
-                2 * year);
+        TimelinePanel silent = observedIn(1_000_000, year, 2 * year, 0);
         List<Double> rates = new ArrayList<>();
 
         silent.points((series, x, xUnit, y, yUnit) -> rates.add(y));
@@ -176,17 +166,13 @@ class TimelinePanelTest {
 
     /** In buckets of ten seconds. */
     private static TimelinePanel observed(long fromSeconds, long untilSeconds, double... amounts) {
+        return observedIn(10 * SECOND, fromSeconds * SECOND, untilSeconds * SECOND, amounts);
+    }
+
+    private static TimelinePanel observedIn(long width, long from, long until, double... amounts) {
+        Chart.Axis y = Chart.Axis.linear("messages", "1/s");
         return new TimelinePanel(
-                "id",
-                "title",
-                "caption",
-                Chart.Axis.linear("messages", "1/s"),
-                1,
-                List.of("inv"),
-                10 * SECOND,
-                new double[][] {amounts},
-                fromSeconds * SECOND,
-                untilSeconds * SECOND);
+                "id", "title", "caption", y, 1, List.of("inv"), width, new double[][] {amounts}, from, until);
     }
 
     private static Chart.StackedAreas chart(TimelinePanel... panels) {
