@@ -326,7 +326,7 @@ final class JobOwner implements NodeOwner {
                         paidMicros / MICROS / (doneAt.size() * job.workNanos() / HOUR_NANOS)),
                 new Observation("job.machines", "machines that were rented and came up", "", served),
                 new Observation("job.machines_lost", "machines that were lost with a task on them", "", lost),
-                new Observation("job.work_lost", "work that was lost with them", "h", lostNanos / HOUR_NANOS),
+                new Observation("job.work_lost", "work that was lost with machines", "h", lostNanos / HOUR_NANOS),
                 new Observation("job.saving", "time in which states were saved", "h", savingNanos / HOUR_NANOS));
     }
 

@@ -175,7 +175,11 @@ final class ReliabilityEquilibriumModel implements ReplicationModel {
                         metByCheap),
                 new Observation(
                         "threshold.dear", "mean threshold of who serves consumers with dear restarts", "", metByDear),
-                new Observation("threshold.sorting", "how far these two are apart", "", metByDear - metByCheap),
+                new Observation(
+                        "threshold.sorting",
+                        "mean threshold with dear restarts less that with cheap ones",
+                        "",
+                        metByDear - metByCheap),
                 new Observation(
                         "cost.cheap",
                         "cost of a useful hour of consumers with cheap restarts",

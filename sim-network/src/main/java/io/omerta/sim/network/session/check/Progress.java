@@ -133,6 +133,7 @@ public final class Progress implements SessionCheck {
                 new Observation("recovery.sessions", "sessions begun after the last fault", "", ends.size()),
                 new Observation(
                         "recovery.completed", "sessions begun after the last fault that came to their end", "", ended),
-                new Observation("recovery.time", "mean time that took", "s", seconds));
+                new Observation(
+                        "recovery.time", "mean time to the end of a session begun after the last fault", "s", seconds));
     }
 }
