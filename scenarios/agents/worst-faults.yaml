@@ -5,7 +5,7 @@ title: Which few faults keep the most locks from being made?
 description: |
   Twelve locks among fourteen nodes, a partition and a crash that last half a minute each. "omerta search" moves both in time and
   chooses whom they befall, so that as few locks as possible are made; what it finds is run and reported like any scenario.
-  Run by itself, this file has the faults where the search begins. Whatever the search does, no property may be violated.
+  Run by itself, this file has the faults where the search begins. A property that any of its runs violates is named.
 replications: 3
 duration: 10 min
 network: {preset: omerta, nodes: 14, loss: off}

@@ -10,13 +10,17 @@ import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.search.OtherViolations;
 import io.omerta.scenarios.search.SearchReport;
 import io.omerta.scenarios.search.SearchTries;
+import io.omerta.scenarios.search.SecondLook;
 import io.omerta.sim.agents.search.Search;
 import io.omerta.sim.agents.search.Search.Found;
 import io.omerta.sim.agents.search.Search.Trial;
 import io.omerta.sim.agents.search.SearchSpec;
 import io.omerta.sim.record.Metric;
+import io.omerta.sim.record.RunResult;
 import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -105,48 +109,43 @@ final class SearchCommand implements Callable<Integer> {
     }
 
     private CliExit run(Scenario scenario, SearchSpec search, CancellationToken cancellation) throws IOException {
-        BuildInfo build = BuildInfo.ofProcess();
         SearchTries tries = new SearchTries(search);
         Map<String, String> beginning = beginning(scenario, search);
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            int[] runs = new int[1];
-            Found found = Search.of(search, scenario.seed(), (departures, repetition) -> {
-                runs[0]++;
-                Map<String, String> changes = from(beginning, departures);
+            Runs runs = new Runs(progress, cancellation);
+            int[] begun = new int[1];
+            Found departures = Search.of(search, scenario.seed(), (departure, repetition) -> {
+                Map<String, String> changes = from(beginning, departure);
                 long seed = scenario.seed() + repetition;
                 List<String> all = overrides(changes);
                 if (repetition > 0) {
                     all.add("seed=" + seed);
                 }
+                begun[0]++;
+                RunResult result = runs.attempt(all, begun[0] + "/" + search.runs() + " ");
                 if (cancellation.isCancelled()) {
-                    return null;
+                    return null; // a run of fewer replications than the others would win by luck
                 }
-                RunOutcome outcome;
-                try {
-                    outcome = run(all, runs[0] + "/" + search.runs() + " ", build, progress, cancellation);
-                } catch (InconclusiveRun nothing) {
-                    outcome = null;
-                }
-                if (outcome != null && outcome.traces().isEmpty()) {
-                    return null;
-                }
-                List<Double> metrics = metrics(search, outcome);
-                tries.add(changes, seed, outcome == null ? null : outcome.result(), metrics);
+                List<Double> metrics = metrics(search, result);
+                tries.add(changes, seed, result, metrics);
                 return metrics;
             });
-            if (found == null) {
-                return RunOptions.nothing(terminal);
+            if (departures == null) {
+                terminal.err().println("interrupted before a run had finished; nothing is written");
+                return CliExit.INTERRUPTED;
             }
-            return show(
+            Found found = new Found(
+                    departures.trials().stream()
+                            .map(trial -> from(beginning, trial))
+                            .toList(),
+                    from(beginning, departures.best()));
+            SecondLook again = SecondLook.of(
                     search,
-                    new Found(
-                            found.trials().stream()
-                                    .map(trial -> from(beginning, trial))
-                                    .toList(),
-                            from(beginning, found.best())),
-                    tries,
-                    build,
-                    progress);
+                    found,
+                    scenario.seed(),
+                    scenario.replications(),
+                    changes -> runs.attempt(overrides(changes), "on new seeds: "));
+            return show(search, found, again, tries, runs);
         }
     }
 
@@ -157,14 +156,14 @@ final class SearchCommand implements Callable<Integer> {
     }
 
     /** What the objectives came to in a run; nothing was observed in one without a result. */
-    private static List<Double> metrics(SearchSpec search, @Nullable RunOutcome outcome) {
+    private static List<Double> metrics(SearchSpec search, @Nullable RunResult result) {
         return search.objectives().stream()
-                .map(objective -> outcome == null ? Double.NaN : value(outcome, objective.metric()))
+                .map(objective -> result == null ? Double.NaN : value(result, objective.metric()))
                 .toList();
     }
 
-    private static double value(RunOutcome outcome, String metric) {
-        return outcome.result().metrics().stream()
+    private static double value(RunResult result, String metric) {
+        return result.metrics().stream()
                 .filter(each -> each.name().equals(metric))
                 .map(Metric::estimate)
                 .findFirst()
@@ -172,21 +171,57 @@ final class SearchCommand implements Callable<Integer> {
                 .value();
     }
 
-    private RunOutcome run(
-            List<String> changes,
-            String place,
-            BuildInfo build,
-            ProgressLine progress,
-            CancellationToken cancellation) {
-        return ScenarioRun.run(
-                scenarioOptions.load(changes),
-                runOptions.context(
-                        commandLine(changes),
-                        build,
-                        progress,
-                        told -> place + told,
-                        cancellation,
-                        variant -> ScenarioReplication.UNWATCHED));
+    /** The runs of one search. */
+    private final class Runs {
+        private final BuildInfo build = BuildInfo.ofProcess();
+        private final OtherViolations violations = new OtherViolations();
+        private final ProgressLine progress;
+        private final CancellationToken cancellation;
+
+        Runs(ProgressLine progress, CancellationToken cancellation) {
+            this.progress = progress;
+            this.cancellation = cancellation;
+        }
+
+        /** Null if the run came to no result, or was not begun for an interruption. */
+        @Nullable
+        RunResult attempt(List<String> changes, String place) {
+            if (cancellation.isCancelled()) {
+                return null;
+            }
+            try {
+                RunResult result = run(changes, place, cancellation).result();
+                violations.add(result);
+                return result;
+            } catch (InconclusiveRun nothing) {
+                return null;
+            }
+        }
+
+        /** It is not cancelled: all that was tried would be lost with it. */
+        RunOutcome last(List<String> changes) {
+            return run(changes, "", new CancellationToken());
+        }
+
+        private RunOutcome run(List<String> changes, String place, CancellationToken token) {
+            return ScenarioRun.run(
+                    scenarioOptions.load(changes),
+                    runOptions.context(
+                            commandLine(changes),
+                            build,
+                            progress,
+                            told -> place + told,
+                            token,
+                            variant -> ScenarioReplication.UNWATCHED));
+        }
+
+        List<String> warnings(RunResult shown) {
+            List<String> warnings = new ArrayList<>(violations.warnings(shown));
+            if (cancellation.isCancelled()) {
+                warnings.add(Warnings.note("the search was interrupted; this is the best until then"));
+            }
+            return warnings;
+        }
     }
 
     /** What runs the scenario alone with some changes. */
@@ -199,17 +234,17 @@ final class SearchCommand implements Callable<Integer> {
     }
 
     /** The scenario with what was found: a run like any other, with the way to it. */
-    private CliExit show(SearchSpec search, Found found, SearchTries tries, BuildInfo build, ProgressLine progress)
+    private CliExit show(SearchSpec search, Found found, @Nullable SecondLook again, SearchTries tries, Runs runs)
             throws IOException {
         List<String> changes = overrides(found.best().changes());
         RunDirectory directory = RunDirectory.prepare(
                 runOptions.out(),
                 scenarioOptions.load(changes),
-                scenarioOptions.variant() + " " + ProgramIdentity.of(build));
-        // That last run is not cancelled: all that was tried would be lost with it.
+                scenarioOptions.variant() + " " + ProgramIdentity.of(runs.build));
         try (ResultWriting writing = new ResultWriting()) {
-            RunOutcome outcome = run(changes, "", build, progress, new CancellationToken());
-            RunOutcome whole = outcome.with(SearchReport.of(outcome.result(), search, found));
+            RunOutcome outcome = runs.last(changes);
+            RunOutcome whole = outcome.with(
+                    SearchReport.of(outcome.result(), search, found, again, runs.warnings(outcome.result())));
             tries.write(directory.draft(), found);
             Path finished = directory.finish(whole, scenarioOptions.file().toString());
             return runOptions.finish(terminal, whole.result(), finished);

@@ -1,12 +1,17 @@
 package io.omerta.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,5 +48,58 @@ class SearchCommandTest {
         assertTrue(
                 rows.stream().anyMatch(row -> row.matches("[0-9]+,1,held,,true,1\\.0,6,4 s,4\\.0")),
                 String.join("\n", rows));
+    }
+
+    @Test
+    void whatIsViolatedInOtherRunsIsSaidWithTheCommandOfTheFirst() {
+        String told = search(SEARCH, 0);
+
+        Matcher warning = Pattern.compile(
+                        "Warning: violated in [0-9]+ of the search's [0-9]+ runs, but not in this one:"
+                                + " .* is at least 0.99; the first: (.*)")
+                .matcher(told);
+        assertTrue(warning.find(), told);
+        assertTrue(warning.group(1).endsWith("--set workload.fanout=1"), told);
+    }
+
+    @Test
+    void whatIsViolatedInTheRunThatIsShownIsNoWarning() {
+        String told = search(SEARCH.replace("maximize", "minimize"), 1);
+
+        assertFalse(told.contains("Warning"), told);
+    }
+
+    /** The seed is all that is varied: no point is better than another, and the best is so by luck alone. */
+    @Test
+    void theAnswerIsOfSeedsThatTheSearchHasNotSeen() throws IOException {
+        String seeds = IntStream.rangeClosed(1, 30).mapToObj(Integer::toString).collect(Collectors.joining(", "));
+        String told = search(
+                SmallScenario.GOSSIP.replace("fanout: 5", "fanout: 1")
+                        + """
+                        agents:
+                          search:
+                            method: evolution
+                            runs: 40
+                            vary: [{key: seed, values: [%s]}]
+                            objectives: [{maximize: gossip.coverage}]
+                        """
+                                .formatted(seeds),
+                0);
+
+        String page = Files.readString(folder.resolve("out/latest/index.html"));
+        assertTrue(
+                Pattern.compile("on new seeds: (0\\.[0-9]+ ± 0\\.[0-9]+) instead of \\1, with seed=")
+                        .matcher(page)
+                        .find(),
+                told);
+        assertTrue(page.contains("--seed 41 --replications 6."), told);
+    }
+
+    private String search(String scenario, int code) {
+        Transcript transcript = Transcript.ofFiles();
+        String file = SmallScenario.write(folder, "small.yaml", scenario).toString();
+        String out = folder.resolve("out").toString();
+        assertEquals(code, Omerta.run(transcript.terminal(), "search", file, "--out", out), transcript.err());
+        return transcript.out();
     }
 }

@@ -1,7 +1,9 @@
 package io.omerta.scenarios.search;
 
+import io.omerta.reports.answer.Quantity;
 import io.omerta.reports.text.NumberText;
 import io.omerta.reports.text.Sentence;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.agents.search.Search.Found;
 import io.omerta.sim.agents.search.Search.Trial;
 import io.omerta.sim.agents.search.SearchSpec;
@@ -15,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Adds to the report of the run that a search has found how it was found. */
 public final class SearchReport {
@@ -27,9 +30,21 @@ public final class SearchReport {
      * The report with what was tried and what came of it.
      *
      * @param shown the run with the changes that the search ended with
+     * @param again null if there was no second look
+     * @param warnings of the search as a whole
      */
-    public static RunResult of(RunResult shown, SearchSpec spec, Found found) {
+    public static RunResult of(
+            RunResult shown, SearchSpec spec, Found found, @Nullable SecondLook again, List<String> warnings) {
         List<Table> tables = new ArrayList<>(List.of(table(spec, found)));
+        List<String> notes = new ArrayList<>(shown.notes());
+        notes.addAll(warnings);
+        if (again == null) {
+            notes.add(
+                    Warnings.note("what was found could not be run on new seeds. On those by which it was chosen it may"
+                            + " look better than it is; repeat it with another --seed"));
+        } else {
+            tables.add(table(spec, found, again));
+        }
         tables.addAll(shown.tables());
         List<Chart> charts = new ArrayList<>(List.of(chart(spec, found)));
         charts.addAll(shown.charts());
@@ -44,21 +59,54 @@ public final class SearchReport {
                 shown.metrics(),
                 tables,
                 charts,
-                shown.notes(),
+                notes,
                 new Highlights(
-                        answer(spec, found),
+                        answer(spec.objectives().get(0), found, again),
                         List.of(PROGRESS),
                         shown.highlights().stretches()));
     }
 
     /** What the first objective came to, and by which changes. */
-    private static String answer(SearchSpec spec, Found found) {
-        String metric = spec.objectives().get(0).metric();
-        return Sentence.of(List.of(
-                metric + " " + NumberText.significant(found.best().metrics().get(0), 4)
-                        + " instead of "
-                        + NumberText.significant(found.trials().get(0).metrics().get(0), 4) + ", with "
+    private static String answer(Objective objective, Found found, @Nullable SecondLook again) {
+        if (again == null) {
+            return Sentence.of(List.of("on the seeds of the search, " + objective.metric() + " is "
+                    + NumberText.significant(found.best().metrics().get(0), 4) + " instead of "
+                    + NumberText.significant(found.trials().get(0).metrics().get(0), 4) + ", with "
+                    + changes(found.best())));
+        }
+        Quantity best = measured(again.found(), objective);
+        String told = best.label() + ", on new seeds: " + text(best);
+        return found.best().equals(found.trials().get(0))
+                ? Sentence.of(List.of(told, "the search found nothing better than its beginning"))
+                : Sentence.of(List.of(told + " instead of " + text(measured(again.beginning(), objective)) + ", with "
                         + changes(found.best())));
+    }
+
+    private static Quantity measured(RunResult result, Objective objective) {
+        return Quantity.of(result.metrics()).stream()
+                .filter(quantity -> quantity.name().equals(objective.metric()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String text(Quantity quantity) {
+        return quantity.text(quantity.values().get(0));
+    }
+
+    private static Table table(SearchSpec spec, Found found, SecondLook again) {
+        RunResult.Manifest run = again.found().manifest();
+        List<List<String>> rows = new ArrayList<>(List.of(row(spec, found.best(), again.found())));
+        if (!found.best().equals(found.trials().get(0))) {
+            rows.add(row(spec, found.trials().get(0), again.beginning()));
+        }
+        return new Table(
+                "search-again",
+                "What was found and the beginning, on new seeds",
+                "Means with their confidence intervals, by --seed " + run.seed() + " --replications "
+                        + run.replications() + ". The best of many points is also among the luckiest, so these"
+                        + " are the figures to quote.",
+                columns(spec),
+                rows);
     }
 
     private static Table table(SearchSpec spec, Found found) {
@@ -72,15 +120,25 @@ public final class SearchReport {
                 .sorted(order)
                 .limit(MOST_ROWS - 1)
                 .forEach(best::add);
-        List<String> columns = new ArrayList<>(List.of("changes"));
-        spec.objectives().forEach(objective -> columns.add(objective.metric()));
         return new Table(
                 "search",
-                "What the search found",
+                "What the search found, on its own seeds",
                 "The first row is what this report shows; of " + found.trials().size()
                         + " points, the best others follow. Metrics are means.",
-                columns,
+                columns(spec),
                 best.stream().map(SearchReport::row).toList());
+    }
+
+    private static List<String> columns(SearchSpec spec) {
+        List<String> columns = new ArrayList<>(List.of("changes"));
+        spec.objectives().forEach(objective -> columns.add(objective.metric()));
+        return columns;
+    }
+
+    private static List<String> row(SearchSpec spec, Trial trial, RunResult result) {
+        List<String> row = new ArrayList<>(List.of(changes(trial)));
+        spec.objectives().forEach(objective -> row.add(text(measured(result, objective))));
+        return row;
     }
 
     private static List<String> row(Trial trial) {

@@ -84,7 +84,11 @@ class StudiesWithGapsTest {
                 SearchMethod.BANDIT, List.of(), List.of(new SearchSpec.Objective("gossip.t90", true)), 3);
 
         RunResult report = SearchReport.of(
-                Runs.run(Runs.scenario(RUMOUR)).result(), spec, new Search.Found(trials, trials.get(0)));
+                Runs.run(Runs.scenario(RUMOUR)).result(),
+                spec,
+                new Search.Found(trials, trials.get(0)),
+                null,
+                List.of());
 
         assertArrayEquals(
                 new double[] {5, 5, 5},
