@@ -68,11 +68,16 @@ final class RunSummary {
     }
 
     private void metrics(RunResult result) {
-        for (Table table : result.tables()) {
-            if (table.id().equals(CoverageTable.ID) || table.id().startsWith(SwarmTable.ID)) {
-                continue; // long lists, which the report has
-            }
+        // The others are long lists, which the report has.
+        List<Table> tables = result.tables().stream()
+                .filter(table ->
+                        !table.id().equals(CoverageTable.ID) && !table.id().startsWith(SwarmTable.ID))
+                .toList();
+        for (Table table : tables) {
             terminal.out().println("");
+            if (tables.size() > 1 || !table.id().equals(ReportPage.VARIANTS_TABLE)) {
+                terminal.out().println("  " + table.title());
+            }
             TextTable.of(table).print(terminal.out(), TextTable.widthColumns(terminal));
         }
         if (result.tables().stream().anyMatch(table -> table.id().equals(ReportPage.VARIANTS_TABLE))) {
@@ -81,6 +86,9 @@ final class RunSummary {
         List<Metric> shown = result.metrics().stream().limit(MOST_METRICS).toList();
         if (!shown.isEmpty()) {
             terminal.out().println("");
+            if (!tables.isEmpty()) {
+                terminal.out().println("  Metrics of this run");
+            }
             new TextTable(
                             shown.stream()
                                     .map(metric -> List.of(
