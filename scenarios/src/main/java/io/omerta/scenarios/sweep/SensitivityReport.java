@@ -158,7 +158,7 @@ final class SensitivityReport {
                 "morris-" + metric,
                 "What matters for " + metric,
                 "Morris screening. Strength (mu*): by how much the metric changes on average when the factor moves over its"
-                        + " whole range, with half the width of its confidence interval. Direction (mu): the same with its"
+                        + " whole range, with its confidence interval. Direction (mu): the same with its"
                         + " sign. Spread (sigma): how much that differs from place to place; where it is as large as the"
                         + " strength, the effect is curved or depends on other factors.",
                 List.of("strength", "direction", "spread"),
@@ -185,7 +185,7 @@ final class SensitivityReport {
         tables.add(table(
                 "sobol-" + metric,
                 "What the variance of " + metric + " is due to",
-                "Sobol indices with half the width of their bootstrap intervals. First order: the share of the variance that"
+                "Sobol indices with their bootstrap intervals. First order: the share of the variance that"
                         + " the factor causes by itself. Total: by itself and together with others.",
                 List.of("first order", "total"),
                 order,

@@ -18,9 +18,10 @@ public record SobolIndices(Estimate first, Estimate total) {
     private static final String METHOD = "bootstrap percentile";
 
     /**
-     * Jansen's estimators ("Analysis of variance designs for model output", Computer Physics Communications 117, 1999),
-     * the ones with the least error of those compared by Saltelli et al. (2010). Intervals by resampling rows of the
-     * design. An index of a parameter without effect may be estimated slightly below 0.
+     * The first index by the estimator of Saltelli et al. (2010) on outputs less their mean, the total by Jansen's
+     * ("Analysis of variance designs for model output", Computer Physics Communications 117, 1999). The error of both
+     * shrinks with the effect of the parameter, and without any they are 0; a small first index may be estimated below 0.
+     * Intervals by resampling rows of the design.
      *
      * @param outputs of the model at each point of the design, in order
      * @param level confidence level in (0, 1)
@@ -75,25 +76,27 @@ public record SobolIndices(Estimate first, Estimate total) {
     /** First and total indices of every parameter, from the given rows of the design. */
     private static double[][] estimates(SobolDesign design, double[] outputs, int[] rows) {
         int parameters = design.parameters();
-        double[][] squares = new double[2][parameters];
         Tally tally = new Tally();
+        for (int row : rows) {
+            tally.add(outputs[row * design.stride()]);
+            tally.add(outputs[row * design.stride() + 1]);
+        }
+        double[][] sums = new double[2][parameters];
         for (int row : rows) {
             int base = row * design.stride();
             double a = outputs[base];
-            double b = outputs[base + 1];
-            tally.add(a);
-            tally.add(b);
+            double b = outputs[base + 1] - tally.mean();
             for (int p = 0; p < parameters; p++) {
-                double mixed = outputs[base + 2 + p];
-                squares[0][p] += (b - mixed) * (b - mixed);
-                squares[1][p] += (a - mixed) * (a - mixed);
+                double change = outputs[base + 2 + p] - a;
+                sums[0][p] += b * change;
+                sums[1][p] += change * change / 2;
             }
         }
-        double scale = 2.0 * rows.length * tally.variance();
+        double scale = rows.length * tally.variance();
         for (int p = 0; p < parameters; p++) {
-            squares[0][p] = scale > 0 ? 1 - squares[0][p] / scale : Double.NaN;
-            squares[1][p] = scale > 0 ? squares[1][p] / scale : Double.NaN;
+            sums[0][p] = scale > 0 ? sums[0][p] / scale : Double.NaN;
+            sums[1][p] = scale > 0 ? sums[1][p] / scale : Double.NaN;
         }
-        return squares;
+        return sums;
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.record.Estimate;
 import io.omerta.sim.testing.SeededTest;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -36,12 +37,17 @@ class SensitivityTest {
     }
 
     private static List<SobolIndices> indices(int parameters, int rows, ToDoubleFunction<double[]> model) {
-        SobolDesign design = SobolDesign.of(parameters, rows, STREAMS.stream("shift"));
+        return indices(parameters, rows, model, STREAMS);
+    }
+
+    private static List<SobolIndices> indices(
+            int parameters, int rows, ToDoubleFunction<double[]> model, RandomStreams streams) {
+        SobolDesign design = SobolDesign.of(parameters, rows, streams.stream("shift"));
         double[] outputs = new double[design.size()];
         for (int i = 0; i < outputs.length; i++) {
             outputs[i] = model.applyAsDouble(design.point(i));
         }
-        return SobolIndices.of(design, outputs, 0.95, STREAMS.stream("bootstrap"));
+        return SobolIndices.of(design, outputs, 0.95, streams.stream("bootstrap"));
     }
 
     @Test
@@ -96,6 +102,39 @@ class SensitivityTest {
             }
         }
         assertTrue(covered >= 100, "covered " + covered + " of 120");
+    }
+
+    @Test
+    void aParameterThatIsNotReadHasNoShareOfTheVariance() {
+        SobolIndices idle = indices(4, 64, SensitivityTest::ishigami).get(3);
+
+        for (Estimate index : List.of(idle.first(), idle.total())) {
+            assertEquals(List.of(0.0, 0.0, 0.0), List.of(index.low(), index.value(), index.high()));
+        }
+    }
+
+    @Test
+    void aConstantThatIsAddedChangesNoIndex() {
+        List<SobolIndices> plain = indices(3, 64, SensitivityTest::ishigami, new RandomStreams(3));
+        List<SobolIndices> raised = indices(3, 64, point -> 1e6 + ishigami(point), new RandomStreams(3));
+
+        for (int i = 0; i < 3; i++) {
+            assertEquals(plain.get(i).first().value(), raised.get(i).first().value(), 1e-6);
+            assertEquals(plain.get(i).first().high(), raised.get(i).first().high(), 1e-6);
+        }
+    }
+
+    @Test
+    void theStrengthOfARareEffectHasNoIntervalBelowZero() {
+        double[] outputs = new double[8];
+        outputs[0] = 1;
+
+        Estimate strength = MorrisScreening.of(MorrisDesign.of(1, 4, 4, STREAMS.stream("rare")), outputs, 0.95)
+                .get(0)
+                .strength();
+
+        assertTrue(strength.value() > 0);
+        assertEquals(0, strength.low());
     }
 
     @Test
