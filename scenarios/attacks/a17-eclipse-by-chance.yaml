@@ -18,8 +18,9 @@ attack:
   defence: |
     Neighbours are drawn among everybody, and there are several. Each one more makes an eclipse less probable by about the
     attacker's share of all peers.
+  # Not that somebody is eclipsed: seeds that are chosen by their outcome have a greater mean than all.
   happened:
-    - {id: somebody-is-eclipsed, metric: peers.eclipsed, over: any, at_least: 0.001}
+    - {id: the-attacker-is-a-neighbour, metric: peers.exposed, over: every, at_least: 0.4}
   resisted:
     - {id: seldom-as-computed, metric: peers.eclipsed, over: interval, at_most: 0.08}
   controls:
@@ -51,4 +52,10 @@ expect:
     variant: four-neighbours
     metric: peers.eclipsed
     equals: 0.059705
+    tolerance: {standard_errors: 2.6}
+  # 1 - C(24,4) / C(49,4)
+  - id: exposed-as-often-as-computed
+    variant: four-neighbours
+    metric: peers.exposed
+    equals: 0.949848
     tolerance: {standard_errors: 2.6}

@@ -5,7 +5,7 @@ description: |
   One pool keeps its blocks back and publishes them when that wastes the work of others. Its share of the blocks in the
   chain is put beside the formula of Eyal and Sirer ("Majority is not enough", 2014, equation 8), at several shares of
   power. Half of the honest miners go on from its block in a tie: it then pays to be selfish from a quarter of all power on.
-replications: 20
+replications: 60
 network:
   preset: omerta
   nodes: 20

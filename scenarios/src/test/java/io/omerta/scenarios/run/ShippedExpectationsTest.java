@@ -19,6 +19,7 @@ class ShippedExpectationsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "attacks/a17-eclipse-by-chance",
                 "models/churn",
                 "models/gossipsub",
                 "models/kademlia",

@@ -380,7 +380,7 @@ public final class SessionWorkload implements Workload {
         }
         if (spec.isOfWholePeers()) {
             observations.addAll(proofs.observations(watch.honestNodes(), spec.runsVersion(1)));
-            observations.add(new Neighbourhoods(overlay, watch::isHonest).eclipsed());
+            observations.addAll(new Neighbourhoods(overlay, watch::isHonest).observations());
         }
         observations.addAll(properties.observations());
         return observations;
