@@ -192,10 +192,10 @@ public record Answer(String sentence, List<Integer> figures, List<Integer> table
                 ? String.join(
                         ", ",
                         observed.stream()
-                                .map(value -> quantity.shortText(value) + " (" + value.variant() + ")")
+                                .map(value -> quantity.text(value) + " (" + value.variant() + ")")
                                 .toList())
-                : "from " + quantity.shortText(least) + " (" + least.variant() + ") to " + quantity.shortText(most)
-                        + " (" + most.variant() + ")";
+                : "from " + quantity.text(least) + " (" + least.variant() + ") to " + quantity.text(most) + " ("
+                        + most.variant() + ")";
         return Sentence.of(List.of(quantity.label() + ": " + values));
     }
 

@@ -94,7 +94,7 @@ public record Quantity(String name, String label, String unit, List<Value> value
         return low >= high ? 0 : Math.min(1, (high - low) / size);
     }
 
-    /** A value with its unit, to three digits, for sentences that name many. */
+    /** A value with its unit, to three digits, for lists of many. */
     public String shortText(Value value) {
         String number = NumberText.significant(value.estimate().value(), 3);
         return unit.isEmpty() || !value.isObserved() ? number : number + " " + unit;

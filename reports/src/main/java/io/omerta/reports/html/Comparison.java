@@ -29,7 +29,7 @@ final class Comparison {
                             "p",
                             "The same in every variant: "
                                     + quantities.stream()
-                                            .map(quantity -> quantity.label() + " "
+                                            .map(quantity -> quantity.label() + ": "
                                                     + quantity.shortText(
                                                             quantity.values().get(0)))
                                             .collect(Collectors.joining("; "))

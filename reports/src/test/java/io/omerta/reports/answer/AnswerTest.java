@@ -54,6 +54,22 @@ final class AnswerTest {
     }
 
     @Test
+    void variantsAreAnsweredWithTheirIntervals() {
+        assertEquals(
+                "Paid: 746,000 ± 11,000 cr (few), 750,000 ± 25,000 cr (many).",
+                sentence(List.of(), List.of(paid("few", 745_558, 11_000), paid("many", 750_123, 25_000))));
+    }
+
+    private static Metric paid(String variant, double mean, double halfWidth) {
+        return new Metric(
+                variant + "/paid",
+                "paid (" + variant + ")",
+                "cr",
+                List.of(),
+                new Estimate(mean, mean - halfWidth, mean + halfWidth, 0.95, "Student t", 20));
+    }
+
+    @Test
     void aViolationIsTheAnswerWhateverElseWasMeasured() {
         assertEquals(
                 "Not so: nobody is robbed (free names); measured: 3 of 20; and one more property.",
