@@ -184,13 +184,14 @@ public final class ScenarioRun {
         VariantCharts charts = new VariantCharts(parts.size());
         Set<String> badges = new LinkedHashSet<>();
         Map<String, Map<String, Metric>> byVariant = new LinkedHashMap<>();
+        Map<String, Scenario> scenarios = new LinkedHashMap<>();
         Coverage coverage = Coverage.NONE;
         for (Part part : parts) {
             Study study = new Study(part.findings(), part.scenario().confidence());
             coverage = coverage.plus(study.coverage());
             EvidenceBadge badge = EvidenceBadge.of(part.scenario());
             badges.addAll(badge.notes());
-            badges.addAll(VersionNote.of(part.variant(), part.scenario()));
+            scenarios.put(part.variant(), part.scenario());
             List<Metric> own = study.metrics().stream().map(badge::on).toList();
             byVariant.put(part.variant(), byName(own));
             verdicts.addAll(verdicts(part, study, own));
@@ -201,6 +202,7 @@ public final class ScenarioRun {
                 traces.add(new ReplicationRecord(part.variant(), findings.trace(), findings.marks()));
             }
         }
+        badges.addAll(VersionNote.of(scenarios));
         FigureChecks figures = new FigureChecks();
         verdicts.addAll(verdicts(figures, byVariant));
         List<Table> tables = new ArrayList<>();
