@@ -102,9 +102,22 @@ final class ChartStyle {
         return fitted;
     }
 
+    /** Without words from its middle, if it is wider than {@code room}: the unit stands at the end. */
+    private static String shortened(String text, Font font, double room) {
+        int last = text.lastIndexOf(' ');
+        String shown = text;
+        int cut = text.lastIndexOf(' ', last - 1);
+        while (cut > 0 && textWidth(shown, font) > room) {
+            shown = text.substring(0, cut) + " …" + text.substring(last);
+            cut = text.lastIndexOf(' ', cut - 1);
+        }
+        return shown;
+    }
+
     static void styleAxis(Axis axis, String label, double room) {
-        axis.setLabel(label.isBlank() ? null : label);
-        axis.setLabelFont(fitting(label, LABEL_FONT, room));
+        Font font = fitting(label, LABEL_FONT, room);
+        axis.setLabel(label.isBlank() ? null : shortened(label, font, room));
+        axis.setLabelFont(font);
         axis.setLabelPaint(INK);
         axis.setTickLabelFont(TICK_FONT);
         axis.setTickLabelPaint(SOFT_INK);

@@ -146,8 +146,11 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
         if (group.size() == 1) {
             return first;
         }
-        List<String> names =
-                group.stream().map(Chart.Series::name).limit(NAMED_MAX).toList();
+        // One name takes no more room than "1 more".
+        List<String> names = group.stream()
+                .map(Chart.Series::name)
+                .limit(group.size() > NAMED_MAX + 1 ? NAMED_MAX : group.size())
+                .toList();
         int more = group.size() - names.size();
         String sign = group.stream().allMatch(other -> coincide(first, other, equal)) ? " = " : " ≈ ";
         String name = String.join(sign, names) + (more == 0 ? "" : sign + more + " more");

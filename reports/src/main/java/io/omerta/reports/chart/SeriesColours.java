@@ -1,6 +1,7 @@
 package io.omerta.reports.chart;
 
 import io.omerta.sim.record.Chart;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,12 +10,17 @@ import java.util.Set;
 
 /**
  * Which colour a series has: the same in every chart of a report that shows it, so that a variant is found again. A series
- * of one chart alone takes the first colour that is free there.
+ * of one chart alone takes the first colour that is free there. Of several lines of a variant, named {@code variant: line},
+ * the first has its colour, and none has that of another variant.
  */
 public final class SeriesColours {
     private final Map<String, Integer> shared = new LinkedHashMap<>();
 
-    private SeriesColours() {}
+    private final List<String> variants;
+
+    private SeriesColours(List<String> variants) {
+        this.variants = List.copyOf(variants);
+    }
 
     /** Colours for charts that are read side by side. */
     public static SeriesColours of(List<Chart> charts) {
@@ -29,7 +35,7 @@ public final class SeriesColours {
                 .map(SeriesColours::names)
                 .filter(names -> names.size() > 1)
                 .forEach(names -> Set.copyOf(names).forEach(name -> uses.merge(name, 1, Integer::sum)));
-        SeriesColours colours = new SeriesColours();
+        SeriesColours colours = new SeriesColours(variants);
         variants.forEach(variant -> colours.shared.putIfAbsent(variant, colours.shared.size()));
         for (Chart chart : charts) {
             for (String name : names(chart)) {
@@ -60,9 +66,19 @@ public final class SeriesColours {
     }
 
     /** The number of the colour of each series of one chart; no two are alike. */
-    int[] numbers(List<String> series) {
+    int[] numbers(List<String> names) {
+        List<String> series = new ArrayList<>(names);
         int[] colours = new int[series.size()];
         Set<Integer> taken = new HashSet<>();
+        for (int i = 0; i < colours.length; i++) {
+            String name = names.get(i);
+            for (String variant : variants) {
+                if (name.startsWith(variant + ": ") && !variants.contains(name)) {
+                    series.set(i, series.contains(variant) ? name : variant);
+                    variants.forEach(each -> taken.add(shared.get(each)));
+                }
+            }
+        }
         series.stream().filter(shared::containsKey).forEach(name -> taken.add(shared.get(name)));
         Set<String> given = new HashSet<>();
         int free = 0;

@@ -89,10 +89,10 @@ var plots = {
     lines.forEach((line, i) => {
       const own = data.series[i];
       const show = data.kind === "areas" || !look.hidden.has(own.name);
-      // Areas are filled down to the one below, the lowest to the axis.
+      // Areas are filled down to the one below, the lowest to the axis. Their edge shows a burst narrower than a pixel.
       const fill = data.kind === "areas" && i === 0 ? own.colour + "cc" : undefined;
       table.push(line.y);
-      series.push({ stroke: own.colour, width: data.kind === "areas" ? 0 : 2, dash: own.dashed ? [7, 5] : undefined, fill, show, points: { show: own.points === true, filter: () => (own.points ? null : plots.alone(line.y)), size: 7, fill: own.colour }, spanGaps: false, paths });
+      series.push({ stroke: own.colour, width: data.kind === "areas" ? 1 : 2, dash: own.dashed ? [7, 5] : undefined, fill, show, points: { show: own.points === true, filter: () => (own.points ? null : plots.alone(line.y)), size: 7, fill: own.colour }, spanGaps: false, paths });
       if (data.kind === "areas" && i > 0) bands.push({ series: [table.length - 1, table.length - 2], fill: own.colour + "cc" });
       if (line.low) {
         table.push(line.high, line.low);

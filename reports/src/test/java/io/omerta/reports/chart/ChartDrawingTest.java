@@ -168,6 +168,15 @@ final class ChartDrawingTest {
     }
 
     @Test
+    void aLabelThatIsLongerThanItsAxisKeepsItsBeginningAndItsUnit() {
+        Chart.Axis wordy = Chart.Axis.linear("time until" + " all and".repeat(20) + " sundry know", "ms");
+
+        List<String> texts = texts(lines(wordy, new double[] {0, 1}, new double[] {2, 3}));
+
+        assertTrue(texts.stream().anyMatch(text -> text.matches("time until.{20,80} … \\(ms\\)")), texts.toString());
+    }
+
+    @Test
     void referenceIsDashed() {
         double[] xs = {0, 1};
         Chart chart = new Chart.Lines("c", "T", "", X, Y, List.of(Chart.Series.reference("r", xs, xs)), false);

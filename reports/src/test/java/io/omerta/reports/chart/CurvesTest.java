@@ -8,6 +8,7 @@ import io.omerta.sim.record.Chart;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class CurvesTest {
@@ -66,6 +67,25 @@ final class CurvesTest {
 
         assertArrayEquals(new int[] {2, 0, 1}, colours.numbers(List.of("x", "a", "b")));
         assertArrayEquals(new int[] {1, 2, 0}, colours.numbers(List.of("b", "y", "a")));
+    }
+
+    @Test
+    void noLineOfAVariantHasTheColourOfAnother() {
+        SeriesColours colours = SeriesColours.of(List.of(), List.of("a", "b", "c"));
+
+        assertArrayEquals(new int[] {0, 3, 2, 4}, colours.numbers(List.of("a: up", "a: down", "c: up", "c: down")));
+    }
+
+    @Test
+    void aSingleLineIsNamedRatherThanCounted() {
+        Chart.Series[] same =
+                Stream.of("a", "b", "c", "d", "e").map(name -> rising(name, 90)).toArray(Chart.Series[]::new);
+
+        assertEquals(
+                "a = b = c = 2 more", Curves.of(chart(same)).series().get(0).name());
+        assertEquals(
+                "a = b = c = d",
+                Curves.of(chart(Arrays.copyOf(same, 4))).series().get(0).name());
     }
 
     private static Chart.Series level(String name, double value) {
