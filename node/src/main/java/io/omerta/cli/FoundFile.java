@@ -41,10 +41,40 @@ final class FoundFile {
     }
 
     /** Writes one of several. */
-    Path write(Failing least, String scenario, String variant) throws IOException {
+    Path write(Terminal terminal, Failing least, String scenario, String variant) throws IOException {
         Path file = folder(scenario, true).resolve("minimal-" + variant + ".yaml");
-        FoundScenario.write(least, scenario, file);
+        replace(terminal, least, scenario, file);
         return file;
+    }
+
+    /**
+     * What is there already may have taken hours to find, and is kept under another name.
+     *
+     * @return SHA-256 of the trace of what is written
+     */
+    private static String replace(Terminal terminal, Failing least, String scenario, Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return FoundScenario.write(least, scenario, file);
+        }
+        Path kept = earlier(file, 1);
+        for (int i = 2; Files.exists(kept) && Files.mismatch(kept, file) >= 0; i++) {
+            kept = earlier(file, i);
+        }
+        boolean isKept = Files.exists(kept);
+        if (!isKept) {
+            Files.copy(file, kept);
+        }
+        String trace = FoundScenario.write(least, scenario, file);
+        if (Files.mismatch(kept, file) >= 0) {
+            terminal.err().println("what " + file + " held before is kept as " + kept);
+        } else if (!isKept) {
+            Files.delete(kept);
+        }
+        return trace;
+    }
+
+    private static Path earlier(Path file, int number) {
+        return file.resolveSibling("earlier-" + number + "-" + file.getFileName());
     }
 
     /**
@@ -57,7 +87,7 @@ final class FoundFile {
         Path file = to == null
                 ? Path.of("out", scenario, "minimal-" + least.violation().id() + ".yaml")
                 : to;
-        String trace = FoundScenario.write(least, scenario, file);
+        String trace = replace(terminal, least, scenario, file);
         terminal.out().println("violated  " + least.violation().statement());
         terminal.out().println("          " + least.violation().measured());
         terminal.out()

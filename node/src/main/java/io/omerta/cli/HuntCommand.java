@@ -132,7 +132,8 @@ final class HuntCommand implements Callable<Integer> {
                 (draft, trial, covered) -> {
                     judged.set(true);
                     tries.add(variant, draft, trial);
-                    progress.update(() -> budget.runs() + " runs, came by " + covered + " things");
+                    progress.update(
+                            () -> "run " + budget.runs() + ", came by " + covered + " transitions and kinds of faults");
                 });
         if (!judged.get() && !token.isCancelled()) {
             undecided = true;
@@ -172,6 +173,9 @@ final class HuntCommand implements Callable<Integer> {
         progress.println(failing.violation().id() + " is violated in run " + prey.runs());
         Budget budget = smaller(token);
         foundFile.write(terminal, scenario.name(), least(failing, budget, progress), prey.runs(), budget.runs());
+        terminal.err()
+                .println("to look for something else, add --except "
+                        + failing.violation().id());
         return true;
     }
 
@@ -187,7 +191,7 @@ final class HuntCommand implements Callable<Integer> {
                     table.nothing(variant.name(), prey.runs(), prey.nanos(), prey.result());
                 } else {
                     Failing least = least(failing, smaller(token), progress);
-                    Path file = foundFile.write(least, scenario.name(), variant.name());
+                    Path file = foundFile.write(terminal, least, scenario.name(), variant.name());
                     table.found(variant.name(), prey.runs(), prey.nanos(), least, file);
                 }
             }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -119,6 +120,23 @@ class HuntCommandTest {
                             .findFirst()
                             .orElseThrow());
         }
+    }
+
+    @Test
+    void noFindingIsLostToALaterOneNorKeptTwice() throws IOException {
+        String variants = FAILING + "variants:\n  - {name: many}\n  - {name: none, set: {expect: []}}\n";
+        Path found = folder.resolve("found/minimal-many.yaml");
+        List<String> texts = new ArrayList<>();
+        for (String seed : List.of("1", "1", "2", "1", "2")) {
+            assertEquals(1, run("hunt", variants, "--runs", "1", "--seed", seed, "--to", "{}/found"), transcript.err());
+            texts.add(Files.readString(found));
+            assertEquals(texts.size() > 2, Files.exists(found.resolveSibling("earlier-1-minimal-many.yaml")));
+        }
+
+        assertEquals(texts.get(0), Files.readString(found.resolveSibling("earlier-1-minimal-many.yaml")));
+        assertEquals(texts.get(2), Files.readString(found.resolveSibling("earlier-2-minimal-many.yaml")));
+        assertFalse(Files.exists(found.resolveSibling("earlier-3-minimal-many.yaml")));
+        assertTrue(transcript.err().contains("held before is kept as " + folder), transcript.err());
     }
 
     @Test
