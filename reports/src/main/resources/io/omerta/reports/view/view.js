@@ -121,6 +121,7 @@ recording.open().then((data) => {
       const found = marks.sort((a, b) => way * (a.from - b.from))[0];
       if (found) {
         go(found.from);
+        if (kind === "violation") blame(found);
         return panel(found.text, [element("p", "from " + recording.time(found.from) + " to " + recording.time(found.until))]);
       }
     }
@@ -295,6 +296,17 @@ recording.open().then((data) => {
     select(s.session[i], i);
   }
 
+  /** Draws the session of a violation: the one that it names, or else that of the step at its time. Whether there is one. */
+  function blame(mark) {
+    const rounding = 500; // Its time may be given in milliseconds.
+    const named = Array.from(sessions.keys()).find((session) => mark.text.includes("hash:" + data.texts[session]));
+    const steps = named === undefined ? Array.from(s.at.keys()) : sessions.get(named);
+    const last = steps.filter((i) => s.at[i] <= mark.from + rounding).pop();
+    if (last === undefined || (named === undefined && s.at[last] < mark.from - rounding)) return false;
+    select(s.session[last], last);
+    return true;
+  }
+
   let drawn = -1;
   /** Draws a session: a line down for each machine, an arrow for each message that was read. */
   function select(session, focus) {
@@ -343,12 +355,12 @@ recording.open().then((data) => {
   sayPace();
   new ResizeObserver(show).observe(canvas);
   window.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", show);
-  const bad = data.marks.filter((mark) => mark.kind === "violation")[0];
+  const bad = data.marks.filter((mark) => mark.kind === "violation").sort((a, b) => a.from - b.from)[0];
   go(bad ? bad.from : starts.length > 0 ? starts[0] : 0);
   panel(bad ? bad.text : "Click a node, a message or a step", [
     element("p", m.count.toLocaleString("en") + " messages, " + s.count.toLocaleString("en") + " steps of machines, " + data.nodes.length.toLocaleString("en") + " nodes." + (data.leftOut > 0 ? " " + data.leftOut.toLocaleString("en") + " more had no room." : "")),
     element("p", "Each leads to what caused it and to what came of it.", "soft"),
   ]);
-  if (sessions.size > 0) select(sessions.keys().next().value, -1);
+  if (sessions.size > 0 && !(bad && blame(bad))) select(sessions.keys().next().value, -1);
   document.body.dataset.ready = "true";
 });

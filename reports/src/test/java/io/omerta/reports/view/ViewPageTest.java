@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ViewPageTest {
     private static final long MILLI = 1_000_000;
@@ -88,6 +90,28 @@ final class ViewPageTest {
                         "00:00:00.095 No violation after 00:00:00.095",
                         "00:00:00.095"),
                 Browser.said(seen));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Not so: hash:bad0ff gave up, 70, bad0",
+        "Not so: somebody gave up, 70, 900d",
+        "Not so: too slow, 90, 5e55"
+    })
+    void thePageOpensWithTheSessionOfTheFirstViolation(String text, int atMillis, String session, @TempDir Path folder)
+            throws Exception {
+        Recording recording = recording("violated");
+        recording.step(70 * MILLI, 1, "bad0", "00 Buyer", "timeout", -1, "", "GONE", "");
+        recording.step(70 * MILLI + 200_000, 2, "900d", "00 Buyer", "timeout", -1, "", "GONE", "");
+        recording.mark(new Recording.Mark("violation", "Not so: hash:900d, later", 95 * MILLI, 95 * MILLI));
+        recording.mark(new Recording.Mark("violation", text, atMillis * MILLI, atMillis * MILLI));
+
+        String seen = after(
+                ViewPage.html(recording),
+                "say(document.getElementById('sessions').selectedOptions[0].textContent.split(',')[0]);",
+                folder);
+
+        assertEquals(List.of(session), Browser.said(seen));
     }
 
     @Test
