@@ -89,10 +89,10 @@ var plots = {
     lines.forEach((line, i) => {
       const own = data.series[i];
       const show = data.kind === "areas" || !look.hidden.has(own.name);
-      // Areas are filled down to the one below, the lowest to the axis. Their edge shows a burst narrower than a pixel.
+      // Areas are filled down to the one below, the lowest to the axis.
       const fill = data.kind === "areas" && i === 0 ? own.colour + "cc" : undefined;
       table.push(line.y);
-      series.push({ stroke: own.colour, width: data.kind === "areas" ? 1 : 2, dash: own.dashed ? [7, 5] : undefined, fill, show, points: { show: own.points === true, filter: () => (own.points ? null : plots.alone(line.y)), size: 7, fill: own.colour }, spanGaps: false, paths });
+      series.push({ stroke: own.colour, width: data.kind === "areas" ? 0 : 2, dash: own.dashed ? [7, 5] : undefined, fill, show, points: { show: own.points === true, filter: () => (own.points ? null : plots.alone(line.y)), size: 7, fill: own.colour }, spanGaps: false, paths });
       if (data.kind === "areas" && i > 0) bands.push({ series: [table.length - 1, table.length - 2], fill: own.colour + "cc" });
       if (line.low) {
         table.push(line.high, line.low);
@@ -101,6 +101,13 @@ var plots = {
         bands.push({ series: [table.length - 2, table.length - 1], fill: own.colour + "30" });
       }
     });
+    // An edge, where a layer holds something, shows a burst that is narrower than a pixel.
+    for (let i = data.kind === "areas" ? lines.length - 1 : -1; i >= 0; i--) {
+      const own = data.series[i];
+      const holds = (at) => own.y[at] > 0 && !look.hidden.has(own.name);
+      table.push(lines[i].y.map((y, at) => (holds(at - 1) || holds(at) || holds(at + 1) ? y : null)));
+      series.push({ stroke: own.colour, width: 1, points: { show: false }, spanGaps: false, paths });
+    }
     const whole = (values) => values.every((value) => value === null || Number.isInteger(value));
     const axis = { stroke: tools.colour("--soft"), grid: { stroke: tools.colour("--rule"), width: 1 }, ticks: { stroke: tools.colour("--rule") }, font: "13px system-ui", labelFont: "14px system-ui", labelSize: 22 };
     const tick = (_, at) => at.map((value) => (value === null ? "" : tools.tick.format(value)));
