@@ -5,7 +5,7 @@ title: Nine attacks on trust, judged by one rule
 description: |
   The published programs judged each attack by a rule of its own: 5 of 5 for the long con although it lost coins, 4 of 5 for
   slow degradation, 0 of 5 for the others. Those rules and the sizes of the trades are not described, so the successes "by
-  the rule of its own" are a reading of them, and profits are not comparable with the published ones. The common measure is
+  the attack's own rule" are a reading of them, and profits are not comparable with the published ones. The common measure is
   what an attack returns beyond honest use of the same machine, and what it costs honest parties. By it slow degradation
   always pays. Praise by idle identities pays only where age adds trust.
 replications: 30

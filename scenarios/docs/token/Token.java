@@ -118,7 +118,7 @@ public final class Token implements WorkloadKinds {
         public List<Observation> observations() {
             return List.of(
                     new Observation("token.steps", "times that a node took the token", "", steps),
-                    new Observation("token.silence", "longest time in which nobody took it", "s", silence() / 1e9));
+                    new Observation("token.silence", "longest time in which nobody took the token", "s", silence() / 1e9));
         }
 
         @Override

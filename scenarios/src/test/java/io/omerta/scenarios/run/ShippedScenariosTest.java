@@ -21,6 +21,7 @@ import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
 import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.replication.Replications;
+import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -88,6 +91,7 @@ class ShippedScenariosTest {
             assertTrue(
                     events >= fewestEvents(scenario), () -> file + " scaled down does nothing: " + events + " events");
             assertTrue(events < MOST_EVENTS, () -> file + " is not small when scaled down: " + events + " events");
+            assertEquals(List.of(), sharedLabels(expected.get(0)), "metrics that a reader cannot tell apart");
 
             for (QueueKind queue : QueueKind.values()) {
                 List<ReplicationFindings> actual =
@@ -97,6 +101,14 @@ class ShippedScenariosTest {
                 assertEquals(seen(expected), seen(actual), queue.name());
             }
         }
+    }
+
+    private static List<String> sharedLabels(ReplicationFindings findings) {
+        Set<String> seen = new TreeSet<>();
+        return findings.observations().stream()
+                .map(Observation::label)
+                .filter(label -> !seen.add(label))
+                .toList();
     }
 
     private static List<Scenario> runBy(String engine, Path file, List<String> scaling, List<Scenario> usual) {

@@ -60,7 +60,10 @@ public record ReturnStudy(List<Double> detections, double gain, double loss) imp
                         "return." + at, "expected return at detection " + at, "%", 100 * study.expected(detection)));
             }
             seen.add(new Observation(
-                    "return.break_even", "detection at which it breaks even", "%", 100 * study.breakEven()));
+                    "return.break_even",
+                    "detection at which a double spend breaks even",
+                    "%",
+                    100 * study.breakEven()));
             return seen;
         }
 

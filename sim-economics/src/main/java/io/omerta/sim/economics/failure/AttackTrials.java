@@ -81,7 +81,7 @@ final class AttackTrials implements Rounds.Work {
         observe(
                 seen,
                 "success.published",
-                "success by the rule of its own",
+                "success by the attack's own rule",
                 "%",
                 outcome -> outcome.published ? 100 : 0);
         observe(

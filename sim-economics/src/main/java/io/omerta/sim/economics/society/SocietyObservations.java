@@ -64,7 +64,7 @@ final class SocietyObservations {
                 society.detection().recall());
         add(
                 "detection.days",
-                "days until they were noticed",
+                "days until those who did harm were noticed",
                 "d",
                 society.detection().days());
         add("detection.hostile", "identities that did harm", society.detection().hostile());

@@ -317,9 +317,15 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
                         received == 0 ? Double.NaN : (double) repaired / received),
                 new Observation("gossipsub.mesh", "peers in a mesh at the end", "", meshes),
                 new Observation(
-                        "gossipsub.delay_p50", "median delay of a message", "ms", delays.quantileNanos(0.5) / 1e6),
+                        "gossipsub.delay_p50",
+                        "median delay from publishing to receiving",
+                        "ms",
+                        delays.quantileNanos(0.5) / 1e6),
                 new Observation(
-                        "gossipsub.delay_p99", "99th percentile of the delay", "ms", delays.quantileNanos(0.99) / 1e6));
+                        "gossipsub.delay_p99",
+                        "99th percentile of the delay from publishing to receiving",
+                        "ms",
+                        delays.quantileNanos(0.99) / 1e6));
     }
 
     @Override

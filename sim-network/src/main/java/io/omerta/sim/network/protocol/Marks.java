@@ -146,10 +146,14 @@ final class Marks {
         open.forEach(session -> session.members.forEach(member -> remains(member, nowNanos)));
         List<Observation> all = new ArrayList<>();
         all.add(new Observation("protocol.sessions", "sessions that began", "", sessions));
-        all.add(new Observation("protocol.ended", "sessions that ended, of those", "", share(lengths.count())));
-        all.add(new Observation("protocol.length", "mean length of those that ended", "s", lengths.meanNanos() / 1e9));
+        all.add(new Observation("protocol.ended", "share of the sessions that ended", "", share(lengths.count())));
         all.add(new Observation(
-                "protocol.length_p99", "99th percentile of it", "s", lengths.quantileNanos(0.99) / 1e9));
+                "protocol.length", "mean length of sessions that ended", "s", lengths.meanNanos() / 1e9));
+        all.add(new Observation(
+                "protocol.length_p99",
+                "99th percentile of the length of sessions",
+                "s",
+                lengths.quantileNanos(0.99) / 1e9));
         all.add(new Observation("protocol.messages", "messages for each session", "", share(sent)));
         all.add(new Observation("protocol.missed_calls", "calls that found their node down", "", missed));
         for (int i = 0; i < counts.size(); i++) {
@@ -173,7 +177,7 @@ final class Marks {
             all.add(new Observation(name, "machines that came into " + count.what(), "", of.after.count()));
             all.add(new Observation(
                     name + "_after",
-                    "mean time from the session's beginning until then",
+                    "mean time from the session's beginning until " + count.what(),
                     "s",
                     of.after.meanNanos() / 1e9));
             if (!state.isLast()) {

@@ -8,6 +8,7 @@ import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.PropertySpec;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.sim.network.session.check.DeclaredProperties;
+import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
@@ -150,9 +151,7 @@ final class Properties {
                 "protocol." + model.name(),
                 statement,
                 violations == 0,
-                violations == 0
-                        ? checked + " checks"
-                        : violations + " violations in " + checked + " checks; first " + first,
+                violations == 0 ? checked + " checks" : Findings.text(violations, checked, first),
                 checked > 0);
     }
 }

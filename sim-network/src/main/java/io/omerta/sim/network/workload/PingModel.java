@@ -133,16 +133,19 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
     public List<Observation> observations() {
         double decided = delivered + dropped;
         return List.of(
-                new Observation("ping.sent", "messages sent", "", sent),
+                new Observation("ping.sent", "pings sent", "", sent),
                 new Observation(
                         "ping.delivered",
-                        "messages that arrived, of those decided",
+                        "pings that arrived, of those decided",
                         "",
                         decided == 0 ? Double.NaN : delivered / decided),
-                new Observation("ping.delay_mean", "mean delay", "ms", delays.meanNanos() / 1e6),
-                new Observation("ping.delay_p50", "median delay", "ms", delays.quantileNanos(0.5) / 1e6),
+                new Observation("ping.delay_mean", "mean delay of a ping", "ms", delays.meanNanos() / 1e6),
+                new Observation("ping.delay_p50", "median delay of a ping", "ms", delays.quantileNanos(0.5) / 1e6),
                 new Observation(
-                        "ping.delay_p99", "99th percentile of the delay", "ms", delays.quantileNanos(0.99) / 1e6));
+                        "ping.delay_p99",
+                        "99th percentile of the delay of a ping",
+                        "ms",
+                        delays.quantileNanos(0.99) / 1e6));
     }
 
     @Override

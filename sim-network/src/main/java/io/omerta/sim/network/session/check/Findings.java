@@ -45,6 +45,19 @@ public final class Findings {
 
     @Override
     public String toString() {
-        return violations + " violations in " + checked + " checks" + (first.isEmpty() ? "" : "; first " + first);
+        return text(violations, checked, first);
+    }
+
+    /**
+     * Findings in words.
+     *
+     * @param first the first violation, or ""
+     */
+    public static String text(long violations, long checked, String first) {
+        return violations
+                + (violations == 1 ? " violation in " : " violations in ")
+                + checked
+                + (checked == 1 ? " check" : " checks")
+                + (first.isEmpty() ? "" : "; first " + first);
     }
 }
