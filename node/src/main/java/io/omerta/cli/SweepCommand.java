@@ -55,6 +55,8 @@ final class SweepCommand implements Callable<Integer>, SharedCommand {
     @Mixin
     private StudyOptions studyOptions = new StudyOptions();
 
+    private int reused;
+
     SweepCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -115,6 +117,11 @@ final class SweepCommand implements Callable<Integer>, SharedCommand {
             if (points.isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
+            if (reused > 0) {
+                terminal.err()
+                        .println(reused + " of " + sweep.points().size() + " points were not run again: "
+                                + runOptions.out() + " holds their results by this program");
+            }
             RunResult result = SweepReport.of(scenario, sweep, points, manifest(scenario, points));
             SweepReport.data(scenario, sweep, points).write(directory.draft());
             Path finished = directory.finish(result);
@@ -168,6 +175,7 @@ final class SweepCommand implements Callable<Integer>, SharedCommand {
             throws IOException {
         Path earlier = RunDirectory.find(runOptions.out(), point.scenario(), program);
         if (earlier != null) {
+            reused++;
             return RunReport.read(earlier);
         }
         RunDirectory directory = RunDirectory.prepare(runOptions.out(), point.scenario(), program);

@@ -76,6 +76,7 @@ class SweepCommandTest {
         assertEquals(
                 kept,
                 Files.getLastModifiedTime(runs.get(1).resolve("index.html")).toMillis());
+        assertTrue(transcript.err().contains("5 of 6 points were not run again"), transcript.err());
     }
 
     @Test
