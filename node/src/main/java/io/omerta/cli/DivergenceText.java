@@ -24,6 +24,9 @@ final class DivergenceText {
         }
         terminal.out().println("  < " + one + "  " + text(divergence.first()));
         terminal.out().println("  > " + two + "  " + text(divergence.second()));
+        if (!divergence.numbering().isEmpty()) {
+            terminal.out().println(divergence.numbering());
+        }
     }
 
     private static String text(@Nullable TracedEvent event) {

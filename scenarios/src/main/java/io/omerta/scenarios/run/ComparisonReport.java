@@ -104,7 +104,8 @@ public final class ComparisonReport {
         return new Table(
                 EVENTS,
                 "Where they part",
-                "The last events that both have, and the first in which they differ.",
+                ("The last events that both have, and the first in which they differ. " + divergence.numbering())
+                        .strip(),
                 List.of("run", "event"),
                 rows);
     }

@@ -1,20 +1,28 @@
 package io.omerta.scenarios.run;
 
+import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.replication.Replications;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds where two runs part. The marks of their traces tell within which stretch of events; both are run again, and only
  * that stretch is compared event by event.
+ *
+ * <p>One more event that is scheduled, such as a late fault, gives the others of its source other numbers long before anything
+ * else changes. Such events count as alike, unless no others differ.
  */
 public final class RunComparison {
     private static final int EVENTS_BEFORE = 3;
+    private static final int EVENTS_IN_DIGEST = 1 << 12;
 
     /** One side of a comparison: what was recorded, and how to run it again. */
     public record Side(String name, List<ReplicationRecord> traces, ScenarioOfVariant scenarios) {
@@ -37,15 +45,30 @@ public final class RunComparison {
      * @param common events before it, the last one last
      * @param first first event of the one side that differs, or null if its trace had ended
      * @param second the same of the other side
+     * @param renumbered an earlier event, the first to which its source has given another number; null if there is none
      */
     public record Divergence(
             String variant,
             int replication,
             List<TracedEvent> common,
             @Nullable TracedEvent first,
-            @Nullable TracedEvent second) {
+            @Nullable TracedEvent second,
+            @Nullable TracedEvent renumbered) {
         public Divergence {
             common = List.copyOf(common);
+        }
+
+        /** A sentence about events that differ in their numbers alone, or "". */
+        public String numbering() {
+            if (renumbered != null) {
+                return "From event " + NumberText.count(renumbered.index())
+                        + " on, the same events bear other numbers, as they do when one run has scheduled more for later.";
+            }
+            return isOfNumbers() ? "Nothing else differs: the same events bear other numbers." : "";
+        }
+
+        private boolean isOfNumbers() {
+            return first != null && second != null && first.isLike(second);
         }
     }
 
@@ -79,44 +102,84 @@ public final class RunComparison {
         return List.of(replication.variant(), replication.trace().index());
     }
 
-    private static @Nullable Divergence locate(Side one, ReplicationRecord mine, Side two, ReplicationRecord theirs) {
-        long from = Math.max(0, mine.marks().commonPrefix(theirs.marks()) - EVENTS_BEFORE);
-        long stretch = 2 * Math.max(mine.marks().interval(), theirs.marks().interval()) + EVENTS_BEFORE;
-        List<TracedEvent> first = record(one, mine, from, from + stretch);
-        List<TracedEvent> second = record(two, theirs, from, from + stretch);
+    private static Divergence locate(Side one, ReplicationRecord mine, Side two, ReplicationRecord theirs) {
+        Rerun first = new Rerun(one, mine);
+        Rerun second = new Rerun(two, theirs);
+        long stretch = 2 * Math.max(mine.marks().interval(), theirs.marks().interval());
+        Divergence exact = within(first, second, mine.marks().commonPrefix(theirs.marks()), stretch, null);
+        long alike = exact.isOfNumbers() ? alike(first, second) : -1;
+        return alike < 0 ? exact : within(first, second, alike, EVENTS_IN_DIGEST, exact.first());
+    }
+
+    /** @param renumbered null if numbers count */
+    private static Divergence within(Rerun one, Rerun two, long alike, long stretch, @Nullable TracedEvent renumbered) {
+        BiPredicate<TracedEvent, TracedEvent> same = renumbered == null ? TracedEvent::equals : TracedEvent::isLike;
+        long from = Math.max(0, alike - EVENTS_BEFORE);
+        List<TracedEvent> first = new ArrayList<>();
+        List<TracedEvent> second = new ArrayList<>();
+        one.run(from, alike + stretch, first::add);
+        two.run(from, alike + stretch, second::add);
         int i = 0;
-        while (i < first.size() && i < second.size() && first.get(i).equals(second.get(i))) {
+        while (i < first.size() && i < second.size() && same.test(first.get(i), second.get(i))) {
             i++;
         }
         return new Divergence(
-                mine.variant(),
-                mine.trace().index(),
+                one.replication().variant(),
+                one.replication().trace().index(),
                 first.subList(Math.max(0, i - EVENTS_BEFORE), i),
                 i < first.size() ? first.get(i) : null,
-                i < second.size() ? second.get(i) : null);
+                i < second.size() ? second.get(i) : null,
+                renumbered);
     }
 
-    private static List<TracedEvent> record(Side side, ReplicationRecord replication, long from, long to) {
-        List<TracedEvent> events = new ArrayList<>();
-        CancellationToken enough = new CancellationToken();
-        ScenarioReplication.TraceWatch watch = (index, kernel) -> {
-            kernel.trace().observe((i, time, source, counter, type, target, a, b, c) -> {
-                if (i >= from && i < to) {
-                    events.add(new TracedEvent(i, time, source, counter, kernel.eventTypeName(type), target, a, b, c));
-                } else if (i >= to) {
-                    enough.cancel(); // takes effect at the next mark
+    /** How many events, in whole digests, differ in their numbers at most; -1 if all do. Long runs are not run further than needed. */
+    private static long alike(Rerun one, Rerun two) {
+        for (long most = 16; ; most *= 8) {
+            long[] mine = one.digests(most);
+            int first = Arrays.mismatch(mine, two.digests(most));
+            if (first >= 0) {
+                return (long) first * EVENTS_IN_DIGEST;
+            }
+            if (mine.length < most) {
+                return -1;
+            }
+        }
+    }
+
+    private record Rerun(Side side, ReplicationRecord replication) {
+        /** Of the events without their numbers. */
+        long[] digests(long most) {
+            List<Long> digests = new ArrayList<>();
+            run(0, most * EVENTS_IN_DIGEST, event -> {
+                if (event.index() % EVENTS_IN_DIGEST == 0) {
+                    digests.add(0L);
                 }
+                int last = digests.size() - 1;
+                digests.set(last, event.addedTo(digests.get(last)));
             });
-            return () -> {};
-        };
-        Scenario scenario = side.scenarios().of(replication.variant());
-        Replications.run(
-                replication.trace().seed(),
-                1,
-                1,
-                new ScenarioReplication(scenario, watch),
-                (completed, total, done) -> {},
-                enough);
-        return events;
+            return digests.stream().mapToLong(Long::longValue).toArray();
+        }
+
+        void run(long from, long to, Consumer<TracedEvent> events) {
+            CancellationToken enough = new CancellationToken();
+            ScenarioReplication.TraceWatch watch = (index, kernel) -> {
+                kernel.trace().observe((i, time, source, counter, type, target, a, b, c) -> {
+                    if (i >= from && i < to) {
+                        events.accept(
+                                new TracedEvent(i, time, source, counter, kernel.eventTypeName(type), target, a, b, c));
+                    } else if (i >= to) {
+                        enough.cancel(); // takes effect at the next mark
+                    }
+                });
+                return () -> {};
+            };
+            Replications.run(
+                    replication.trace().seed(),
+                    1,
+                    1,
+                    new ScenarioReplication(side.scenarios().of(replication.variant()), watch),
+                    (completed, total, done) -> {},
+                    enough);
+        }
     }
 }

@@ -11,6 +11,8 @@ import io.omerta.sim.replication.Replications;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunComparisonTest {
     private static final String CRASH =
@@ -42,6 +44,38 @@ class RunComparisonTest {
         assertEquals("control", divergence.first().type());
         assertEquals(15_000_000_000L, divergence.first().timeNanos());
         assertTrue(divergence.first().index() > 2 * 1024, "late enough that marks tell where to look");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 500})
+    void oneMoreFaultDiffersWhenItBeginsAndNotWhereItTakesANumber(int seconds) {
+        String pause = "faults: [%s{type: crash, at: 1 s, duration: 500 ms, nodes: [node_7]}]\n";
+        String more = "{type: crash, at: " + seconds + " s, duration: 1 s, nodes: [node_8]}, ";
+        Scenario one = Runs.scenario(PING.formatted("501 s") + pause.formatted(""));
+        Scenario two = Runs.scenario(PING.formatted("501 s") + pause.formatted(more));
+
+        RunComparison.Divergence divergence = RunComparison.compare(side(one), side(two));
+
+        assertNotNull(divergence);
+        assertNotNull(divergence.second());
+        assertEquals("control", divergence.second().type());
+        assertEquals(seconds * 1_000_000_000L, divergence.second().timeNanos());
+        assertEquals(3, divergence.common().size());
+        assertNotNull(divergence.renumbered());
+        assertEquals(1_000_000_000L, divergence.renumbered().timeNanos());
+        assertTrue(divergence.numbering().contains("other numbers"), divergence.numbering());
+    }
+
+    @Test
+    void runsThatDifferInNumbersAloneAreSaidTo() {
+        String early = "{type: crash, at: 1 s, duration: 1 s, nodes: [node_7]}";
+        String late = "{type: crash, at: 3 s, duration: 1 s, nodes: [node_8]}";
+        String faults = PING.formatted("5 s") + "faults: [%s, %s]\n";
+
+        RunComparison.Divergence divergence =
+                assertFound(Runs.scenario(faults.formatted(early, late)), Runs.scenario(faults.formatted(late, early)));
+
+        assertTrue(divergence.numbering().startsWith("Nothing else differs"), divergence.numbering());
     }
 
     @Test
