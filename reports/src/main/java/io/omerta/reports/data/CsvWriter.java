@@ -11,14 +11,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
 /**
  * Writes rows of CSV, quoted as RFC 4180 says, lines ended by CR LF. A value that was not observed is an empty field, which
- * R and pandas read as missing.
+ * R and pandas read as missing. A text that a spreadsheet would compute gets an apostrophe before it.
  */
 public final class CsvWriter implements Closeable {
     private static final String LINE_END = "\r\n";
+    private static final String FORMULA_SIGNS = "=+-@\t\r";
+    private static final Pattern SIGNED_QUANTITY =
+            Pattern.compile("[+-](Infinity|[0-9.]+([eE][+-]?[0-9]+)?)( ?[\\p{L}%/]+)?");
 
     private final Writer writer;
     private final int columns;
@@ -52,7 +56,7 @@ public final class CsvWriter implements Closeable {
             if (i > 0) {
                 writer.write(',');
             }
-            writer.write(quoted(fields.get(i)));
+            writer.write(quoted(inert(fields.get(i))));
         }
         writer.write(LINE_END);
     }
@@ -60,6 +64,13 @@ public final class CsvWriter implements Closeable {
     /** A number in full precision; "" for one that was not observed. */
     public static String number(double value) {
         return Double.isNaN(value) ? "" : Double.toString(value);
+    }
+
+    private static String inert(String field) {
+        boolean isComputed = field.length() > 1
+                && FORMULA_SIGNS.indexOf(field.charAt(0)) >= 0
+                && !SIGNED_QUANTITY.matcher(field).matches();
+        return isComputed ? "'" + field : field;
     }
 
     private static String quoted(String field) {

@@ -192,7 +192,7 @@ var marks = {
   /** Everything as a table. @param {*} data */
   table(data) {
     if (data.kind === "map") return [[data.down].concat(data.columns)].concat(data.rows.map((name, i) => [name].concat(data.values[i])));
-    if (data.kind === "boxes") return [[data.of, "1", "2", "3", "4", "5"]].concat(data.categories.map((name, i) => [name].concat(data.quantiles[i])));
+    if (data.kind === "boxes") return [[data.of].concat(["lower whisker", "lower quartile", "median", "upper quartile", "upper whisker"].map((mark) => mark + ": " + data.y.label))].concat(data.categories.map((name, i) => [name].concat(data.quantiles[i])));
     const rows = [[data.of, "series", data.y.label, "low", "high"]];
     data.series.forEach((each) => data.categories.forEach((name, i) => rows.push([name, each.name, each.y[i], each.low ? each.low[i] : null, each.high ? each.high[i] : null])));
     return rows;

@@ -46,12 +46,14 @@ var tools = {
     return Array.prototype.slice.call(items);
   },
 
-  /** @param {!Array<!Array<*>>} rows */
+  /** A text that a spreadsheet would compute gets an apostrophe before it. @param {!Array<!Array<*>>} rows */
   csv(rows) {
+    const quantity = /^[+-](Infinity|[0-9.]+([eE][+-]?[0-9]+)?)( ?[a-zA-Zµ%\/]+)?$/;
     return rows
       .map((row) =>
         row
           .map((cell) => (cell === null || cell === undefined ? "" : String(cell)))
+          .map((cell) => (/^[=+\-@\t\r][^]/.test(cell) && !quantity.test(cell) ? "'" + cell : cell))
           .map((cell) => (/[",\n\r]/.test(cell) ? '"' + cell.replace(/"/g, '""') + '"' : cell))
           .join(",")
       )

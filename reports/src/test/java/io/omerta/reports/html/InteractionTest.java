@@ -192,6 +192,13 @@ final class InteractionTest {
     }
 
     @Test
+    void whatIsCopiedIsNotComputedByASpreadsheet(@TempDir Path folder) throws Exception {
+        assertEquals(
+                List.of("'=1+1,'@a,'-2+3,\"'+f(1,2)\",-1e-7,-5 ms,-,a=b"),
+                said("say(tools.csv([['=1+1', '@a', '-2+3', '+f(1,2)', -1e-7, '-5 ms', '-', 'a=b']]));", folder));
+    }
+
+    @Test
     void tablesAreSortedAndSearchedAndNothingIsMarkup(@TempDir Path folder) throws Exception {
         assertEquals(
                 List.of("true", "true", "true", "0"),

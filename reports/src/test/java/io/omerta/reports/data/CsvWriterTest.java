@@ -1,0 +1,35 @@
+package io.omerta.reports.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CsvWriterTest {
+    private static String written(String field) throws IOException {
+        StringWriter text = new StringWriter();
+        new CsvWriter(text, List.of(field)).close();
+        return text.toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"=2+2", "+A1", "-2+3", "@SUM(A1)", "\t=1", "-1 ms|a!b"})
+    void whatASpreadsheetWouldComputeStaysText(String field) throws IOException {
+        assertEquals("'" + field + "\r\n", written(field));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-5.0", "-1.0E-7", "-Infinity", "-3120995926120431658", "-250 ms", "+5%", "-", "a=b", ""})
+    void quantitiesAndOtherTextsAreAsTheyWere(String field) throws IOException {
+        assertEquals(field + "\r\n", written(field));
+    }
+
+    @Test
+    void theApostropheIsWithinTheQuotes() throws IOException {
+        assertEquals("\"'=F(\"\"a\"\",1)\"\r\n", written("=F(\"a\",1)"));
+    }
+}
