@@ -114,7 +114,7 @@ record TargetDifference(Estimate difference, double margin, double visible, Outc
         return difference.low() == difference.high()
                 ? ""
                 : "; the difference is from " + number(difference.low()) + " to " + number(difference.high()) + unit
-                        + ", where " + number(margin) + " is allowed";
+                        + ", where " + number(margin) + unit + " is allowed";
     }
 
     private static String number(double value) {

@@ -369,7 +369,7 @@ class ExpectationVerdictTest {
         Verdict verdict = equal(metrics, Over.MEAN, "theory", new Relative(0.05));
 
         assertTrue(verdict.statement().contains("t50 equals the same by Erlang"), verdict.statement());
-        assertTrue(verdict.measured().endsWith("where 5.01 is allowed"), verdict.measured());
+        assertTrue(verdict.measured().endsWith("where 5.01 ms is allowed"), verdict.measured());
     }
 
     private static Verdict equal(Map<String, Metric> metrics, Over over, String other, Tolerance tolerance) {

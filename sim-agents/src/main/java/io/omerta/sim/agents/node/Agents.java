@@ -189,6 +189,9 @@ public final class Agents implements OwnerChoice {
                 "agent-authority",
                 "no agent does, or spends, more than the scenario grants it",
                 unauthorised == 0,
-                unauthorised + " violations in " + commands + " commands"));
+                unauthorised
+                        + (unauthorised == 1 ? " violation in " : " violations in ")
+                        + commands
+                        + (commands == 1 ? " command" : " commands")));
     }
 }
