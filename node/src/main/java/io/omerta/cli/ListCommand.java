@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -75,13 +74,11 @@ final class ListCommand implements Callable<Integer> {
     }
 
     private static List<Entry> entries(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(file -> file.toString().matches(".*\\.ya?ml"))
-                    .filter(file -> Files.isRegularFile(file) && isScenarioPlace(root.relativize(file)))
-                    .sorted()
-                    .map(ListCommand::entry)
-                    .toList();
-        }
+        return GivenFolder.content(root).stream()
+                .filter(file -> file.toString().matches(".*\\.ya?ml"))
+                .filter(file -> Files.isRegularFile(file) && isScenarioPlace(root.relativize(file)))
+                .map(ListCommand::entry)
+                .toList();
     }
 
     private static boolean isScenarioPlace(Path relative) {

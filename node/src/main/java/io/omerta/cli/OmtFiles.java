@@ -131,10 +131,10 @@ final class OmtFiles {
     }
 
     private List<Path> below(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(file -> file.toString().endsWith(EXTENSION))
+        try {
+            return GivenFolder.content(directory).stream()
+                    .filter(file -> file.toString().endsWith(EXTENSION))
                     .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                    .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException e) {
             throw new InvalidInputException(name(directory) + ": error: cannot be listed: " + reason(e), e);

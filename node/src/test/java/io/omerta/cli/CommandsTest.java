@@ -199,6 +199,18 @@ class CommandsTest {
     }
 
     @Test
+    void aFolderMayBeGivenByALink() throws IOException {
+        Path real = Files.createDirectory(folder.resolve("real"));
+        SmallScenario.write(real, "small.yaml", SmallScenario.GOSSIP);
+        SmallProtocol.write(real, "small.omt", SmallProtocol.CLEAN);
+        Path link = Files.createSymbolicLink(folder.resolve("link"), real);
+
+        assertTrue(output("list", link.toString())
+                .startsWith(link.resolve("small.yaml").toString()));
+        assertEquals(0, run("omt", "lint", link.toString()), transcript.err());
+    }
+
+    @Test
     void validateSaysWhatWouldRun() {
         String file = gossip(SmallScenario.GOSSIP + SmallScenario.VARIANTS);
 
