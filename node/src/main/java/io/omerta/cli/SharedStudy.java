@@ -1,9 +1,12 @@
 package io.omerta.cli;
 
+import io.omerta.scenarios.load.PluginFolder;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
 import io.omerta.scenarios.run.KnownReplications;
 import io.omerta.scenarios.shard.StudyPlan;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,10 +83,21 @@ record SharedStudy(
             scenario.inputs().stream()
                     .skip(1)
                     .map(input -> own.resolveSibling(input.path()))
-                    .filter(Files::isRegularFile) // shipped ones have names that are no files
+                    .flatMap(input -> filesOf(input).stream())
                     .forEach(file -> files.add(file.toString()));
         }
         return List.copyOf(files);
+    }
+
+    private static List<Path> filesOf(Path input) {
+        if (!Files.isDirectory(input)) {
+            return Files.isRegularFile(input) ? List.of(input) : List.of(); // shipped ones have names that are no files
+        }
+        try {
+            return PluginFolder.files(input);
+        } catch (IOException e) {
+            throw new InvalidInputException("cannot read " + input + ": " + e.getMessage(), e);
+        }
     }
 
     private static Map<String, String> inputs(List<Scenario> scenarios) {

@@ -3,12 +3,13 @@ package io.omerta.scenarios.hunt;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.Scenario.InputFile;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** A failing scenario as a file that anybody can run. */
@@ -43,15 +44,8 @@ public final class FoundScenario {
     public static String write(Failing failing, String name, Path file) throws IOException {
         Path folder = file.toAbsolutePath().normalize().resolveSibling("");
         Files.createDirectories(folder);
-        Path before = failing.draft().directory().toAbsolutePath().normalize();
-        Map<String, String> files = new TreeMap<>();
-        failing.draft().values().forEach((place, value) -> {
-            if (isFile(place, value, before)) {
-                files.put(value, folder.relativize(before.resolve(value)).toString());
-            }
-        });
         String text = failing.draft()
-                .renaming(files)
+                .withFilesAt(pathsFrom(folder, failing.draft()))
                 .with("title", quoted("Violates " + failing.violation().id()))
                 .with(
                         "description",
@@ -67,15 +61,19 @@ public final class FoundScenario {
         return again.trace();
     }
 
-    /** Whether a value names a file, or a folder of plug-ins. */
-    private static boolean isFile(String place, String value, Path directory) {
-        try {
-            return place.startsWith("plugins[")
-                    ? Files.exists(directory.resolve(value))
-                    : value.matches(".+\\.[A-Za-z0-9]{1,8}") && Files.isRegularFile(directory.resolve(value));
-        } catch (InvalidPathException noPath) {
-            return false;
-        }
+    /** Where the files of a scenario are, seen from another folder. */
+    private static Map<String, String> pathsFrom(Path folder, ScenarioDraft draft) {
+        Path before = draft.directory().toAbsolutePath().normalize();
+        Map<String, String> paths = new TreeMap<>();
+        Objects.requireNonNull(draft.load(), "it has been run").inputs().stream()
+                .skip(1)
+                .map(InputFile::path)
+                .filter(path -> Files.exists(before.resolve(path))) // shipped ones have names that are no files
+                .forEach(path -> {
+                    String way = folder.relativize(before.resolve(path)).toString();
+                    paths.put(path, way.isEmpty() ? "." : way);
+                });
+        return paths;
     }
 
     private static String quoted(String text) {

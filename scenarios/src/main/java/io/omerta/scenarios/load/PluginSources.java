@@ -43,17 +43,11 @@ final class PluginSources {
     private PluginSources() {}
 
     static boolean isSource(Path path) throws IOException {
-        return Files.isDirectory(path)
-                ? !sources(path).isEmpty()
-                : path.toString().endsWith(".java");
+        return sources(path).stream().anyMatch(PluginFolder::isSource);
     }
 
     private static List<Path> sources(Path path) throws IOException {
-        try (Stream<Path> files = Files.walk(path)) {
-            return files.filter(file -> file.toString().endsWith(".java"))
-                    .sorted()
-                    .toList();
-        }
+        return Files.isDirectory(path) ? PluginFolder.files(path) : List.of(path);
     }
 
     /**

@@ -145,13 +145,11 @@ final class Plugins {
             return TextFile.sha256(Files.readAllBytes(path));
         }
         StringBuilder all = new StringBuilder();
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                all.append(path.relativize(file).toString().replace('\\', '/'))
-                        .append(' ')
-                        .append(TextFile.sha256(Files.readAllBytes(file)))
-                        .append('\n');
-            }
+        for (Path file : PluginFolder.files(path)) {
+            all.append(path.relativize(file).toString().replace('\\', '/'))
+                    .append(' ')
+                    .append(TextFile.sha256(Files.readAllBytes(file)))
+                    .append('\n');
         }
         return TextFile.ofText(all.toString()).sha256();
     }

@@ -12,11 +12,13 @@ import io.omerta.sim.schema.text.YamlNode.Scalar;
 import io.omerta.sim.schema.text.YamlNode.Sequence;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,25 +181,51 @@ public final class ScenarioDraft {
 
     /** With each text that is one of some words replaced by another. */
     public ScenarioDraft renaming(Map<String, String> words) {
-        return new ScenarioDraft(directory, renamed(root, words));
+        return replacing(scalar -> words.get(scalar.text()));
     }
 
-    private static YamlNode renamed(YamlNode node, Map<String, String> words) {
+    /**
+     * With other paths for files and folders that it reads. A word that only happens to be the name of one stays, such as the type
+     * of a workload whose plug-in is a folder of that name.
+     */
+    public ScenarioDraft withFilesAt(Map<String, String> paths) {
+        return replacing(
+                scalar -> paths.containsKey(scalar.text()) && isPath(scalar) ? paths.get(scalar.text()) : null);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // equal texts stand in several places
+    private boolean isPath(Scalar name) {
+        String text = name.text();
+        if (text.contains(".") || text.contains("/") || Collections.frequency(values().values(), text) == 1) {
+            return true;
+        }
+        String longer = "./" + text;
+        Scenario same = replacing(scalar -> scalar == name ? longer : null).load();
+        return same != null
+                && same.inputs().stream().anyMatch(input -> input.path().equals(longer));
+    }
+
+    /** @param texts gives null for what stays */
+    private ScenarioDraft replacing(Function<Scalar, @Nullable String> texts) {
+        return new ScenarioDraft(directory, replaced(root, texts));
+    }
+
+    private static YamlNode replaced(YamlNode node, Function<Scalar, @Nullable String> texts) {
         if (node instanceof Mapping mapping) {
             return new Mapping(
                     node.span(),
                     mapping.entries().stream()
                             .map(entry ->
-                                    new YamlNode.Entry(entry.key(), entry.keySpan(), renamed(entry.value(), words)))
+                                    new YamlNode.Entry(entry.key(), entry.keySpan(), replaced(entry.value(), texts)))
                             .toList());
         }
         if (node instanceof Sequence sequence) {
             return new Sequence(
                     node.span(),
-                    sequence.items().stream().map(item -> renamed(item, words)).toList());
+                    sequence.items().stream().map(item -> replaced(item, texts)).toList());
         }
         Scalar scalar = (Scalar) node;
-        String other = words.get(scalar.text());
+        String other = texts.apply(scalar);
         return other == null ? node : new Scalar(node.span(), other, scalar.plain());
     }
 

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run;
 
+import io.omerta.scenarios.load.PluginFolder;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -98,22 +99,23 @@ final class RunInputs {
         Files.write(run.resolve(names.computeIfAbsent(name, this::free)), content);
     }
 
-    /** Of classes that a scenario brings along. */
+    /** Of sources or classes that a scenario brings along. */
     private void copyFolder(String name) throws IOException {
         Path from = directory.resolve(name);
         Path to = run.resolve(names.computeIfAbsent(name, this::free));
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = to.resolve(from.relativize(file).toString());
-                Files.createDirectories(copy.resolveSibling(""));
-                Files.copy(file, copy);
-            }
+        for (Path file : PluginFolder.files(from)) {
+            Path copy = to.resolve(from.relativize(file).toString());
+            Files.createDirectories(copy.resolveSibling(""));
+            Files.copy(file, copy);
         }
     }
 
     /** A name for a file that no other has: two folders may have one of the same name. */
     private String free(String name) {
         String last = String.valueOf(Path.of(name).getFileName());
+        if (last.matches("\\.{0,2}")) {
+            last = "plugin"; // the scenario's own folder, or one above it
+        }
         int dot = last.lastIndexOf('.') < 0 ? last.length() : last.lastIndexOf('.');
         String free = FOLDER + "/" + last;
         for (int number = 2; names.containsValue(free); number++) {
@@ -152,7 +154,7 @@ final class RunInputs {
         return names.isEmpty()
                 ? scenario.resolvedYaml()
                 : ScenarioDraft.of(scenario.resolvedYaml(), directory)
-                        .renaming(names)
+                        .withFilesAt(names)
                         .text();
     }
 

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -65,6 +66,20 @@ class PluginsTest {
 
         assertTrue(!before.equals(load("one", "ping").inputs().get(1).sha256()));
         assertTrue(messageOf("one", "my-pings").contains("did you mean \"my-pongs\"?"));
+    }
+
+    @Test
+    void whatIsBehindALinkIsPartOfThePlugin() throws IOException {
+        plugin("one", kinds("One", "my-pings", "null"));
+        Files.createSymbolicLink(folder.resolve("link"), folder.resolve("one"));
+        Files.createSymbolicLink(folder.resolve("one/circle"), folder.resolve("one"));
+        String before = load("link", "ping").inputs().get(1).sha256();
+        plugin("one", kinds("One", "my-pongs", "null"));
+
+        assertNotEquals(before, load("link", "ping").inputs().get(1).sha256());
+        assertEquals(
+                load("one", "ping").inputs().get(1).sha256(),
+                load("link", "ping").inputs().get(1).sha256());
     }
 
     @Test

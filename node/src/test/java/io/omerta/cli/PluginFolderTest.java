@@ -1,0 +1,92 @@
+package io.omerta.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A plug-in that is a folder: named as its workload is, behind a link, or with scenario and results in it. */
+final class PluginFolderTest {
+    private static final Path MODEL = Path.of(System.getProperty("basedir", "."), "../scenarios/docs/token/Token.java");
+
+    private final Transcript transcript = Transcript.ofFiles();
+
+    @TempDir
+    private Path folder;
+
+    private Path source = MODEL;
+    private String out = "";
+
+    @BeforeEach
+    void copyTheModel() throws IOException {
+        source =
+                Files.copy(MODEL, Files.createDirectory(folder.resolve("token")).resolve("Token.java"));
+        out = folder.resolve("out").toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"token", "link", "."})
+    void aRunIsRepeatedAndReplayedWithoutTheSources(String plugin) throws IOException {
+        String scenario = scenario(plugin, "");
+        expect(0, "run", scenario, "--out", out);
+        expect(0, "run", scenario, "--out", out);
+        Files.delete(source);
+
+        expect(0, "replay", out + "/latest");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"token", "link", "."})
+    void partsArePutTogetherWithoutTheSources(String plugin) throws IOException {
+        String scenario = scenario(plugin, "");
+        expect(0, "run", scenario, "--out", out, "--shard", "1/2");
+        Files.writeString(folder.resolve("first.log"), "done");
+        expect(0, "run", scenario, "--out", out, "--shard", "2/2");
+        Files.delete(source);
+
+        try (Stream<Path> parts = Files.list(Path.of(out, "token"))) {
+            expect(0, "merge", parts.findFirst().orElseThrow().toString(), "--out", out);
+        }
+        assertTrue(transcript.out().contains("token: held, 2 replications"), transcript.out());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"token", "."})
+    void whatIsFoundRunsInItsOwnPlace(String plugin) throws IOException {
+        String scenario = scenario(plugin, "expect: [{id: none, metric: token.steps, over: every, at_most: 0}]");
+        String found = folder.resolve("found/least.yaml").toString();
+        expect(1, "minimize", scenario, "--to", found);
+
+        expect(1, "run", found, "--out", out);
+    }
+
+    private String scenario(String plugin, String more) throws IOException {
+        if (plugin.equals("link")) {
+            Files.createSymbolicLink(folder.resolve(plugin), folder.resolve("token"));
+        }
+        String text =
+                """
+                schema_version: 1
+                name: token
+                plugins: [%s]
+                replications: 2
+                duration: 5 s
+                network: {preset: omerta, nodes: 5}
+                workload: {type: token}
+                %s
+                """;
+        return SmallScenario.write(folder, "token.yaml", text.formatted(plugin, more))
+                .toString();
+    }
+
+    private void expect(int exit, String... arguments) {
+        assertEquals(exit, Omerta.run(transcript.terminal(), arguments), () -> transcript.out() + transcript.err());
+    }
+}
