@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordedRunTest {
@@ -82,6 +83,42 @@ class RecordedRunTest {
                 "--out",
                 folder.resolve("again").toString());
         assertTrue(transcript.out().contains("trace   " + trace), transcript.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "commit.omt, own/shared",
+        "deep/commit.omt, own/shared",
+        "../other/commit.omt, shared",
+        "../other/commit.omt, own/shared",
+        "{}/other/commit.omt, other/shared"
+    })
+    void whatAProtocolImportsIsFoundInTheFolderOfTheRun(String named, String imported) throws IOException {
+        Path shipped = Path.of(System.getProperty("basedir", "."), "../scenarios/commit");
+        Path work = folder.resolve("work");
+        Path own = Files.createDirectories(work.resolve("own"));
+        String path = named.replace("{}", work.toString());
+        Path protocol = own.resolve(path).normalize();
+        Files.createDirectories(protocol.resolveSibling(""));
+        Files.writeString(
+                protocol,
+                Files.readString(shipped.resolve("hasty.omt"))
+                        .replace("parameters (", "imports shared/pair\n\nparameters ("));
+        Files.writeString(
+                Files.createDirectories(work.resolve(imported)).resolve("pair.omt"), "struct Pair (\n    a uint\n)\n");
+        Path scenario = SmallScenario.write(
+                own, "own.yaml", Files.readString(shipped.resolve("hasty.yaml")).replace("hasty.omt", path));
+        run(
+                0,
+                "run",
+                scenario.toString(),
+                "--replications",
+                "1",
+                "--out",
+                folder.resolve("out").toString());
+        Files.move(work, folder.resolve("gone"));
+
+        run(0, "replay", latest().toString());
     }
 
     @Test

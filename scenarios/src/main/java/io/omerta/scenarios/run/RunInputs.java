@@ -48,6 +48,7 @@ final class RunInputs {
      */
     static RunInputs keep(Scenario scenario, Path run) throws IOException {
         RunInputs inputs = new RunInputs(scenario, run);
+        inputs.placeProtocols();
         for (InputFile file : named(scenario)) {
             if (Files.isDirectory(inputs.directory.resolve(file.path()))) {
                 inputs.copyFolder(file.path());
@@ -86,6 +87,22 @@ final class RunInputs {
                 .toList();
     }
 
+    /** An import is looked for along the path of the file that imports: where there is one, protocols keep their paths. */
+    private void placeProtocols() {
+        List<String> protocols = named(scenario).stream()
+                .map(InputFile::path)
+                .filter(path -> path.endsWith(".omt"))
+                .toList();
+        if (protocols.size() > 1
+                && !ScenarioDraft.of(scenario.resolvedYaml(), directory)
+                        .values()
+                        .values()
+                        .containsAll(protocols)) {
+            protocols.forEach(path -> names.put(
+                    path, FOLDER + "/" + path.replaceFirst("^/", "_root/").replaceAll("(?<![^/])\\.\\./", "_up/")));
+        }
+    }
+
     private byte[] read(String name) throws IOException {
         try {
             return Files.readAllBytes(directory.resolve(name));
@@ -95,8 +112,9 @@ final class RunInputs {
     }
 
     private void write(String name, byte[] content) throws IOException {
-        Files.createDirectories(run.resolve(FOLDER));
-        Files.write(run.resolve(names.computeIfAbsent(name, this::free)), content);
+        Path copy = run.resolve(names.computeIfAbsent(name, this::free));
+        Files.createDirectories(copy.resolveSibling(""));
+        Files.write(copy, content);
     }
 
     /** Of sources or classes that a scenario brings along. */
