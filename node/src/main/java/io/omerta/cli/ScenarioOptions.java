@@ -9,6 +9,8 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.schema.text.NearestMatch;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,7 +155,7 @@ final class ScenarioOptions {
     private List<String> overrides() {
         List<String> all = new ArrayList<>();
         for (Path plugin : plugins) {
-            all.add("plugins+=\"" + plugin.toAbsolutePath().toString().replace("\\", "\\\\") + "\"");
+            all.add("plugins+=\"" + fromScenario(plugin).replace("\\", "\\\\").replace("\"", "\\\"") + "\"");
         }
         all.addAll(changes);
         if (seed != null) {
@@ -163,6 +165,20 @@ final class ScenarioOptions {
             all.add("replications=" + replications);
         }
         return all;
+    }
+
+    /** The way from the scenario to a plug-in, which stays the same where both are moved; its whole path if there is none. */
+    private String fromScenario(Path plugin) {
+        Path whole = plugin.toAbsolutePath();
+        try {
+            Path way = directory().toAbsolutePath().normalize().relativize(whole.normalize());
+            if (Files.isSameFile(directory().resolve(way).toRealPath(), whole)) { // a link may lead elsewhere
+                return way.toString().isEmpty() ? "." : way.toString();
+            }
+            return whole.toString();
+        } catch (IOException | IllegalArgumentException noWay) {
+            return whole.toString();
+        }
     }
 
     RunCommandLine commandLine(List<String> arguments) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,20 @@ final class PluginFolderTest {
         expect(0, "run", scenario, "--out", out, "--shard", "2/2");
         Files.delete(source);
 
+        expectMerged();
+    }
+
+    @Test
+    void partsKeepAPluginOfTheCommandLine() throws IOException {
+        String scenario = scenario("", "");
+        expect(0, "run", scenario, "--with", source.toString(), "--out", out, "--shard", "1/2");
+        expect(0, "run", scenario, "--with", source.toString(), "--out", out, "--shard", "2/2");
+        Files.delete(source);
+
+        expectMerged();
+    }
+
+    private void expectMerged() throws IOException {
         try (Stream<Path> parts = Files.list(Path.of(out, "token"))) {
             expect(0, "merge", parts.findFirst().orElseThrow().toString(), "--out", out);
         }

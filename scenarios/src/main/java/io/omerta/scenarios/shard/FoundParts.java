@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Everything that the parts of one study have found. */
 public final class FoundParts implements KnownReplications {
+    private static final String WITH = "--with";
+
     private static final int MOST_NAMED = 10;
 
     private final List<PartReader> parts;
@@ -99,16 +101,26 @@ public final class FoundParts implements KnownReplications {
 
     /** The command that ran the parts, as it finds its files from here. */
     public List<String> command() {
+        List<String> command = new ArrayList<>();
+        String before = "";
+        for (String argument : header().command()) {
+            if (argument.startsWith(WITH + "=")) {
+                command.add(WITH + "=" + fromHere(argument.substring(WITH.length() + 1)));
+            } else {
+                command.add(before.equals(WITH) || argument.equals(header().asked()) ? fromHere(argument) : argument);
+            }
+            before = argument;
+        }
+        return command;
+    }
+
+    private String fromHere(String file) {
         Path directory = Path.of(header().directory());
-        Path place =
-                StudyFiles.place(parts.get(0).file().toAbsolutePath().resolveSibling(""), directory, header().asked());
+        Path place = StudyFiles.place(parts.get(0).file().toAbsolutePath().resolveSibling(""), directory, file);
         Path here = Path.of("").toAbsolutePath();
-        String asked = here.equals(directory) && place.equals(directory.resolve(header().asked()))
-                ? header().asked()
+        return here.equals(directory) && place.equals(directory.resolve(file))
+                ? file
                 : place.startsWith(here) ? here.relativize(place).toString() : place.toString();
-        return header().command().stream()
-                .map(argument -> argument.equals(header().asked()) ? asked : argument)
-                .toList();
     }
 
     /**
