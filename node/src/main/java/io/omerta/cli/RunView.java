@@ -1,10 +1,10 @@
 package io.omerta.cli;
 
 import io.omerta.reports.RunReport;
-import io.omerta.reports.view.Recording;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.ReplicationRecord;
 import io.omerta.scenarios.run.ReplicationView;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import java.io.IOException;
@@ -36,12 +36,16 @@ record RunView(Path run, String variant, int replication) {
                 + ", replication " + shown.trace().index() + ", seed "
                 + shown.trace().seed();
         terminal.err().println("running " + subtitle + " again ...");
-        Recording recording = ReplicationView.record(
-                recorded.scenario().variant(shown.variant()),
-                shown.trace().index(),
-                shown.trace().seed(),
-                subtitle);
-        new ViewFile(run, name).write(recording, terminal, perfetto);
+        ReplicationView.Seen seen = ReplicationView.record(
+                recorded.scenario().variant(shown.variant()), shown.trace().seed(), subtitle);
+        if (!seen.trace().equals(shown.trace().sha256())) {
+            List<String> changes = recorded.changes(BuildInfo.ofProcess());
+            seen.recording()
+                    .warn(Warnings.note("this is not what happened in the recorded run, but what happens now: "
+                            + (changes.isEmpty() ? "the run does not repeat itself" : String.join("; ", changes))));
+            terminal.err().println(seen.recording().warning());
+        }
+        new ViewFile(run, name).write(seen.recording(), terminal, perfetto);
     }
 
     private ReplicationRecord chosen(List<ReplicationRecord> records) throws IOException {

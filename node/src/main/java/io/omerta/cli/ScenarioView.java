@@ -44,6 +44,6 @@ record ScenarioView(Scenario scenario, String variant, int replication) {
             throw new InvalidInputException("cannot write into " + folder + ": " + e.getMessage(), e);
         }
         new ViewFile(folder, (variant.isEmpty() ? "" : variant + "-") + replication)
-                .write(ReplicationView.record(scenario, replication, seed, subtitle), terminal, perfetto);
+                .write(ReplicationView.record(scenario, seed, subtitle).recording(), terminal, perfetto);
     }
 }

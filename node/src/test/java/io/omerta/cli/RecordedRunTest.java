@@ -132,6 +132,29 @@ class RecordedRunTest {
     }
 
     @Test
+    void aViewOfSomethingElseThanWasRecordedSaysSo() throws IOException {
+        run(
+                0,
+                "run",
+                scenario().toString(),
+                "--set",
+                "title=a {{data}} $1",
+                "--out",
+                folder.resolve("out").toString(),
+                "--view");
+        Path page = latest().resolve("view-0.html");
+        assertTrue(Files.readString(page).contains("<p id=\"warning\"></p>"));
+        assertTrue(Files.readString(page).contains("<h1>a {{data}} $1</h1>"));
+        Files.writeString(latest().resolve("inputs/two-towns.yaml"), NETWORK.replace("40", "90"));
+
+        run(0, "view", latest().toString());
+
+        String warning = "but what happens now: the file inputs/two-towns.yaml has changed";
+        assertTrue(transcript.err().contains(warning), transcript.err());
+        assertTrue(Files.readString(page).contains(warning));
+    }
+
+    @Test
     void aReplayCountsOnlyTheReplicationsThatItCompared() throws IOException {
         run(0, "run", scenario().toString(), "--out", folder.resolve("out").toString());
         Path resolved = latest().resolve("scenario.resolved.yaml");

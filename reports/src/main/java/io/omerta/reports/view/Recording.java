@@ -84,6 +84,8 @@ public final class Recording {
     private final IntColumn sendName = new IntColumn();
     private final IntColumn sendContent = new IntColumn();
 
+    private String warning = "";
+
     public Recording(Stage stage) {
         this.stage = stage;
     }
@@ -155,6 +157,16 @@ public final class Recording {
             sendName.add(text(name));
             sendContent.add(content(content));
         }
+    }
+
+    /** @param sentence what a reader has to know before all else */
+    public void warn(String sentence) {
+        warning = sentence;
+    }
+
+    /** "" if there is none. */
+    public String warning() {
+        return warning;
     }
 
     public void mark(Mark mark) {

@@ -12,6 +12,9 @@ import java.nio.ByteOrder;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -20,16 +23,20 @@ import java.util.zip.GZIPOutputStream;
  */
 public final class ViewPage {
     private static final JsonFactory JSON = new JsonFactory();
+    private static final Pattern GAP = Pattern.compile("\\{\\{(\\w+)}}");
     private static final InlinePage PAGE = InlinePage.of(
             ViewPage.class, List.of("view.css"), List.of("view-data.js", "view-map.js", "view-chart.js", "view.js"));
 
     private ViewPage() {}
 
     public static String html(Recording recording) {
-        String body = PAGE.text("view.html")
-                .replace("{{title}}", Markup.escape(recording.stage().title()))
-                .replace("{{subtitle}}", Markup.escape(recording.stage().subtitle()))
-                .replace("{{data}}", Base64.getEncoder().encodeToString(packed(recording)));
+        Map<String, String> texts = Map.of(
+                "title", Markup.escape(recording.stage().title()),
+                "subtitle", Markup.escape(recording.stage().subtitle()),
+                "warning", Markup.escape(recording.warning()),
+                "data", Base64.getEncoder().encodeToString(packed(recording)));
+        String body = GAP.matcher(PAGE.text("view.html"))
+                .replaceAll(gap -> Matcher.quoteReplacement(Objects.requireNonNull(texts.get(gap.group(1)))));
         return PAGE.html(recording.stage().title(), body);
     }
 

@@ -26,16 +26,18 @@ public final class ReplicationView {
     /** How checks say when a property was first violated. */
     private static final Pattern FIRST = Pattern.compile("first at (\\d+\\.\\d+) s: (.*)", Pattern.DOTALL);
 
+    /** @param trace SHA-256 of what happened */
+    public record Seen(Recording recording, String trace) {}
+
     private ReplicationView() {}
 
     /**
      * @param scenario without variants
-     * @param index of the replication
      * @param seed of the replication
      * @param subtitle says which replication of which run it is
      * @throws InvalidInputException if the scenario has no network
      */
-    public static Recording record(Scenario scenario, int index, long seed, String subtitle) throws Exception {
+    public static Seen record(Scenario scenario, long seed, String subtitle) throws Exception {
         Scenario drawn = scenario.of(seed);
         if (!(drawn.subject() instanceof Subject.Mesh mesh)) {
             throw new InvalidInputException("there is nothing to look at: " + scenario.name()
@@ -73,7 +75,7 @@ public final class ReplicationView {
         watched.checks().stream()
                 .filter(check -> !check.held())
                 .forEach(check -> violation(check, model.kernel().now(), recording));
-        return recording;
+        return new Seen(recording, model.kernel().trace().sha256());
     }
 
     private static SeenSteps.Peers peers(WatchedSessions sessions) {
