@@ -92,8 +92,7 @@ final class AttackSuiteRun {
     private CliExit run(List<Entry> entries, @Nullable AttackRecord before, CancellationToken cancellation)
             throws IOException {
         Suite suite = AttackFolder.suite(folder, entries);
-        RunDirectory directory =
-                RunDirectory.prepare(series.runOptions().out(), suite, String.join(" ", series.overrides()));
+        RunDirectory directory = series.prepare(suite, items(entries));
         try {
             List<Attacked> attacks = new ArrayList<>();
             int ids = longest(entries, entry -> entry.attack().id());

@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import io.omerta.scenarios.data.RunData;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.RunOutcome;
@@ -46,6 +47,13 @@ record ScenarioSeries(
                 SharedStudy.of(name, asked, items.stream().map(Item::scenario).toList()),
                 arguments,
                 new RunCommandLine(arguments, asked.toString(), "", overrides));
+    }
+
+    /** Makes room for their summary, beside those of other scenarios or programs: one of them may be the baseline. */
+    RunDirectory prepare(Suite suite, List<Item> items) {
+        StringBuilder label = new StringBuilder(ProgramIdentity.of(BuildInfo.ofProcess()));
+        items.forEach(item -> label.append(RunDirectory.identity(item.scenario())));
+        return RunDirectory.prepare(runOptions.out(), suite, label.toString());
     }
 
     /**

@@ -240,7 +240,7 @@ final class SearchCommand implements Callable<Integer> {
         RunDirectory directory = RunDirectory.prepare(
                 runOptions.out(),
                 scenarioOptions.load(changes),
-                scenarioOptions.variant() + " " + ProgramIdentity.of(runs.build));
+                "search " + scenarioOptions.variant() + " " + ProgramIdentity.of(runs.build));
         try (ResultWriting writing = new ResultWriting()) {
             RunOutcome outcome = runs.last(changes);
             RunOutcome whole = outcome.with(

@@ -136,7 +136,7 @@ final class SuiteCommand implements Callable<Integer>, SharedCommand {
 
     private CliExit run(Suite suite, List<Item> items, ScenarioSeries series, CancellationToken cancellation)
             throws IOException {
-        RunDirectory directory = RunDirectory.prepare(runOptions.out(), suite, String.join(" ", overrides()));
+        RunDirectory directory = series.prepare(suite, items);
         try {
             List<Member> members = series.run(items, cancellation, (place, member) -> {});
             if (members.isEmpty()) {

@@ -94,14 +94,14 @@ final class SweepCommand implements Callable<Integer>, SharedCommand {
     }
 
     private CliExit run(Scenario scenario, Sweep sweep, CancellationToken cancellation) throws IOException {
-        RunDirectory directory = RunDirectory.prepareSweep(runOptions.out(), scenario);
+        BuildInfo build = BuildInfo.ofProcess();
+        String program = ProgramIdentity.of(build);
+        RunDirectory directory = RunDirectory.prepareSweep(runOptions.out(), scenario, program);
         try {
             if (sweep.sensitivity() != null) {
                 return explore(scenario, sweep, sweep.sensitivity(), directory, cancellation);
             }
             List<RunResult> points = new ArrayList<>();
-            BuildInfo build = BuildInfo.ofProcess();
-            String program = ProgramIdentity.of(build);
             try (ProgressLine progress = new ProgressLine(terminal)) {
                 for (Variant point : sweep.points()) {
                     String place = (points.size() + 1) + "/" + sweep.points().size() + " " + point.name() + ": ";

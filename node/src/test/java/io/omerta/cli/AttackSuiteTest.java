@@ -1,11 +1,13 @@
 package io.omerta.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.reports.RunReport;
 import io.omerta.scenarios.suite.AttackRecord;
 import io.omerta.sim.record.Table;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -139,6 +141,20 @@ class AttackSuiteTest {
         write("one.yaml", "Silence", 8, "A1");
 
         assertRefused("has no attack \"\"", "--only", "");
+    }
+
+    @Test
+    void aBaselineIsNotReplacedByTheRunThatItIsComparedWith() throws IOException {
+        write("one.yaml", "Silence", 8, "A1");
+        suite();
+        Path baseline = folder.resolve("out/latest/attacks.json").toRealPath();
+        String before = Files.readString(baseline);
+        write("one.yaml", "Silence", 1, "A1");
+
+        suite("--baseline", baseline.toString());
+
+        assertNotEquals(before, Files.readString(folder.resolve("out/latest/attacks.json")));
+        assertEquals(before, Files.readString(baseline));
     }
 
     @Test

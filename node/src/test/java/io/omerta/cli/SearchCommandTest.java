@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,6 +49,27 @@ class SearchCommandTest {
         assertTrue(
                 rows.stream().anyMatch(row -> row.matches("[0-9]+,1,held,,true,1\\.0,6,4 s,4\\.0")),
                 String.join("\n", rows));
+    }
+
+    @Test
+    void aRunOfWhatWasFoundLeavesTheSearchAsItIs() throws IOException {
+        String told = search(SEARCH, 0);
+        Path tries = folder.resolve("out/latest/tries.csv").toRealPath();
+        List<String> words = new ArrayList<>(List.of(
+                "run",
+                folder.resolve("small.yaml").toString(),
+                "--out",
+                folder.resolve("out").toString()));
+        Pattern.compile("--set '?([^'\\n]+?)'?(?= --|\\n)")
+                .matcher(told.substring(told.lastIndexOf("replay ")))
+                .results()
+                .forEach(change -> words.add("--set=" + change.group(1)));
+        String trace = Files.readString(tries.resolveSibling("trace.sha256"));
+
+        assertEquals(0, Omerta.run(Transcript.ofFiles().terminal(), words.toArray(String[]::new)));
+
+        assertEquals(trace, Files.readString(folder.resolve("out/latest/trace.sha256")));
+        assertTrue(Files.exists(tries));
     }
 
     @Test

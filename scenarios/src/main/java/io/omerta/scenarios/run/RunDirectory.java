@@ -4,7 +4,9 @@ import io.omerta.reports.RunReport;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Suite;
+import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * The directory of a run: {@code out/<scenario>/<run>}. It is written under a temporary name and renamed when whole, so a
  * directory that stands under its own name is complete. The name of a run follows from everything that decides its outcome:
  * its seed, its resolved scenario and the content of every file that this names. The same run goes to the same place, and no
- * other does. A run that was interrupted has "-interrupted" in its name, and never takes the place of a complete one.
+ * other does. A run that was interrupted has "-interrupted" in its name, and never takes the place of a complete one. One in
+ * which language models decide live is never the same as another, and gets a number.
  */
 public final class RunDirectory {
     /** Of the folder of a run, where the files are that its scenario names; there is none if it names none. */
@@ -46,7 +49,10 @@ public final class RunDirectory {
     /** Null for a suite, which names scenarios that have folders of their own. */
     private final @Nullable RunInputs inputs;
 
-    private RunDirectory(Path out, Path parent, String name, Path draft, @Nullable RunInputs inputs) {
+    private final boolean isLive;
+
+    private RunDirectory(Path out, Path parent, String name, Path draft, @Nullable RunInputs inputs, boolean isLive) {
+        this.isLive = isLive;
         this.out = out;
         this.parent = parent;
         this.name = name;
@@ -116,20 +122,21 @@ public final class RunDirectory {
     /**
      * Makes room for the summary of a sweep.
      *
+     * @param program tells apart programs that may compute something else
      * @throws InvalidInputException if the folder cannot be written
      */
-    public static RunDirectory prepareSweep(Path out, Scenario scenario) {
-        return prepare(out, scenario.name() + "-sweep", "sweep-", identity(scenario), scenario);
+    public static RunDirectory prepareSweep(Path out, Scenario scenario, String program) {
+        return prepare(out, scenario.name() + "-sweep", "sweep-", identity(scenario) + program, scenario);
     }
 
     /**
      * Makes room for the summary of a suite.
      *
-     * @param changes what was changed in its scenarios, or ""
+     * @param label tells apart suites of one name whose results may differ
      * @throws InvalidInputException if the folder cannot be written
      */
-    public static RunDirectory prepare(Path out, Suite suite, String changes) {
-        return prepare(out, suite.name(), "suite-", suite.resolvedYaml() + changes, null);
+    public static RunDirectory prepare(Path out, Suite suite, String label) {
+        return prepare(out, suite.name(), "suite-", suite.resolvedYaml() + label, null);
     }
 
     private static RunDirectory prepare(
@@ -146,7 +153,7 @@ public final class RunDirectory {
             Files.createDirectories(parent);
             draft = freshDirectory(parent, "." + name + ".");
             RunInputs inputs = scenario == null ? null : RunInputs.keep(scenario, draft);
-            return new RunDirectory(out, parent, name, draft, inputs);
+            return new RunDirectory(out, parent, name, draft, inputs, scenario != null && isLive(scenario));
         } catch (IOException e) {
             discard(draft);
             throw new InvalidInputException(unwritable(out) + reason(parent, e) + "; make room" + OTHER_FOLDER, e);
@@ -154,6 +161,12 @@ public final class RunDirectory {
             discard(draft);
             throw changed;
         }
+    }
+
+    private static boolean isLive(Scenario scenario) {
+        return scenario.variants().stream().anyMatch(variant -> isLive(variant.scenario()))
+                || (scenario.subject() instanceof Subject.Mesh mesh
+                        && mesh.agents().conversations().mode() == Conversations.Mode.LIVE);
     }
 
     /** Not a temporary directory of the Java platform, which is closed to everybody else: results are to be shared. */
@@ -234,7 +247,11 @@ public final class RunDirectory {
     }
 
     private Path finish(RunResult result, Writing further) {
-        Path place = parent.resolve(result.completion() == Completion.INTERRUPTED ? name + "-interrupted" : name);
+        String usual = result.completion() == Completion.INTERRUPTED ? name + "-interrupted" : name;
+        Path place = parent.resolve(usual);
+        for (int number = 2; isLive && Files.exists(place); number++) {
+            place = parent.resolve(usual + "-" + number);
+        }
         Path written = draft;
         try {
             further.write();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.record.RunResult;
@@ -91,6 +92,19 @@ class RunDirectoryTest {
         Files.writeString(directory.draft().resolve("events.jsonl.gz"), "all");
 
         assertEquals("all", Files.readString(finish(directory).resolve("events.jsonl.gz")));
+    }
+
+    @Test
+    void whatLanguageModelsDecidedLiveIsNeverReplaced() {
+        Scenario live = ScenarioLoader.load(
+                Path.of(System.getProperty("basedir", "."), "agents/consumer.yaml"),
+                List.of("agents.conversations.mode=live"));
+
+        Path first = finish(RunDirectory.prepare(folder, live, ""));
+        Path second = finish(RunDirectory.prepare(folder, live, ""));
+
+        assertEquals(Path.of(first + "-2"), second);
+        assertTrue(Files.exists(first.resolve("result.json")));
     }
 
     @Test
