@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import io.omerta.scenarios.run.ReplicationRecord;
 import io.omerta.scenarios.run.RunComparison;
+import io.omerta.scenarios.run.Warnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,11 +50,25 @@ final class DiffCommand implements Callable<Integer> {
         CliExit exit = print(divergence, mine, theirs, common);
         if (exit == CliExit.HELD) {
             OtherMeasurements.print(terminal, first.result(), second.result());
+        } else if (divergence != null) {
+            tellChanges(first);
+            tellChanges(second);
         }
         if (out != null) {
             new ComparisonPage(one, two).write(divergence, common, out, terminal);
         }
         return exit.code();
+    }
+
+    /** The event is found by running both again. */
+    private void tellChanges(RecordedRun run) {
+        List<String> changes = run.changes(BuildInfo.ofProcess());
+        if (!changes.isEmpty()) {
+            terminal.err()
+                    .println(Warnings.note(
+                            run.directory() + " was run again to find the event, and may have done otherwise then: "
+                                    + String.join("; ", changes)));
+        }
     }
 
     private CliExit print(

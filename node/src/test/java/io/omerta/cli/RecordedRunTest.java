@@ -132,6 +132,31 @@ class RecordedRunTest {
     }
 
     @Test
+    void aDifferenceThatWasLookedForInAChangedRunSaysSo() throws IOException {
+        run(0, "run", scenario().toString(), "--out", folder.resolve("out").toString());
+        Path first = latest();
+        run(
+                0,
+                "run",
+                scenario().toString(),
+                "--seed",
+                "2",
+                "--out",
+                folder.resolve("out").toString());
+        Files.writeString(first.resolve("inputs/two-towns.yaml"), NETWORK.replace("40", "90"));
+
+        run(1, "diff", first.toString(), latest().toString());
+
+        assertTrue(
+                transcript
+                        .err()
+                        .contains(
+                                first
+                                        + " was run again to find the event, and may have done otherwise then: the file inputs/"),
+                transcript.err());
+    }
+
+    @Test
     void aViewOfSomethingElseThanWasRecordedSaysSo() throws IOException {
         run(
                 0,

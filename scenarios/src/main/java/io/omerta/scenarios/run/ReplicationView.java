@@ -41,7 +41,7 @@ public final class ReplicationView {
         Scenario drawn = scenario.of(seed);
         if (!(drawn.subject() instanceof Subject.Mesh mesh)) {
             throw new InvalidInputException("there is nothing to look at: " + scenario.name()
-                    + " is an economy, which has no network; its report" + " shows what happened day by day");
+                    + " is a study without a network; its report shows what happened");
         }
         ScenarioModel model =
                 new ScenarioModel(drawn, seed, new PrimitiveKernel(drawn.queue()), AgentServices.recorded(scenario));
