@@ -134,6 +134,24 @@ class LauncherTest {
     }
 
     @Test
+    void aSourceThatIsPutBackWithItsOldTimeIsCompiledAnew() throws Exception {
+        Path source = Files.writeString(home.resolve("node/src/main/A.java"), "edited");
+        FileTime old = FileTime.from(Instant.now().minusSeconds(60));
+        await(start(home.resolve("omerta")));
+        Path classes = Files.createDirectory(home.resolve("node/target/classes"));
+
+        Files.setLastModifiedTime(source, old);
+        await(start(home.resolve("omerta")));
+        assertEquals(1, builds().size());
+        assertTrue(Files.exists(classes));
+
+        Files.setLastModifiedTime(Files.writeString(source, "before"), old);
+        await(start(home.resolve("omerta")));
+        assertEquals(2, builds().size());
+        assertTrue(Files.notExists(classes));
+    }
+
+    @Test
     void twoStartsAtOnceBuildOnce() throws Exception {
         Process first = start(home.resolve("omerta"), "x");
         Process second = start(home.resolve("omerta"), "x", "y");
