@@ -253,6 +253,9 @@ final class CheckCommand implements Callable<Integer> {
         if (!command.options.isFileGiven()) {
             throw new InvalidInputException(file + ": error: its arguments name no protocol file");
         }
+        if (command.options.findAbove(file)) {
+            terminal.err().println("its protocol is taken to be " + command.options.file());
+        }
         return command.options;
     }
 

@@ -12,6 +12,7 @@ import io.omerta.protocol.language.source.DiagnosticText;
 import io.omerta.protocol.language.source.Severity;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.scenarios.model.InvalidInputException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -129,6 +130,24 @@ final class CheckOptions {
 
     boolean isFileGiven() {
         return !file.equals(NO_FILE);
+    }
+
+    /**
+     * A counterexample names its protocol from where it was found, which is most often a folder above it.
+     *
+     * @return whether the file is not here, but was found so
+     */
+    boolean findAbove(Path counterexample) {
+        Path above = Files.exists(file)
+                ? null
+                : counterexample.toAbsolutePath().normalize().getParent();
+        for (; above != null; above = above.getParent()) {
+            if (Files.exists(above.resolve(file))) {
+                file = above.resolve(file);
+                return true;
+            }
+        }
+        return false;
     }
 
     Path file() {

@@ -91,7 +91,7 @@ record SharedStudy(
 
     private static List<Path> filesOf(Path input) {
         if (!Files.isDirectory(input)) {
-            return Files.isRegularFile(input) ? List.of(input) : List.of(); // shipped ones have names that are no files
+            return Files.exists(input) ? List.of(input) : List.of(); // shipped ones have names that are no files
         }
         try {
             return PluginFolder.files(input);

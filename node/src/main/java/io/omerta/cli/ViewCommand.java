@@ -1,6 +1,8 @@
 package io.omerta.cli;
 
 import io.omerta.reports.view.Recording;
+import io.omerta.scenarios.load.SuiteLoader;
+import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.TraceFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,8 +92,12 @@ final class ViewCommand implements Callable<Integer> {
     /** A run that was cut off has no traces; its scenario is enough to see what happens in it. */
     private void run(boolean perfetto) throws Exception {
         Path scenario = run.resolve("scenario.resolved.yaml");
-        if (Files.exists(scenario) && Files.notExists(run.resolve(TraceFile.NAME))) {
-            terminal.err().println(run + " is not whole; its scenario is run again from the beginning");
+        if (Files.exists(scenario) && Files.notExists(run.resolve(TraceFile.NAME)) && !SuiteLoader.isSuite(scenario)) {
+            terminal.err()
+                    .println(run
+                            + (RunDirectory.isSummary(run)
+                                    ? " sums up a sweep; its scenario is run as it is written, at none of the points"
+                                    : " is not whole; its scenario is run again from the beginning"));
             ScenarioView.of(scenario, variant, Math.max(0, replication)).write(out, terminal, perfetto);
         } else {
             new RunView(run, variant, replication).write(terminal, perfetto);

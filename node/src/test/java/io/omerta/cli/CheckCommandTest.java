@@ -162,6 +162,17 @@ class CheckCommandTest {
     }
 
     @Test
+    void aCounterexampleFindsItsProtocolFromAnotherFolder() throws IOException {
+        String protocol = file(FORGETFUL);
+        assertEquals(1, check(protocol, "--out", folder.resolve("out").toString(), "--drops", "1"));
+        Path written = folder.resolve("out/counterexample.txt");
+        Files.writeString(written, Files.readString(written).replace(folder + "/", ""));
+
+        assertEquals(1, check("--replay", written.toString()), transcript.err());
+        assertTrue(transcript.err().contains("its protocol is taken to be " + protocol), transcript.err());
+    }
+
+    @Test
     void aCounterexampleIsReplayedFromItsFile() throws IOException {
         String out = folder.resolve("out").toString();
         assertEquals(1, check(file(FORGETFUL), "--out", out, "--drops", "1"));

@@ -11,8 +11,12 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -154,6 +158,44 @@ class RecordedRunTest {
                                 first
                                         + " was run again to find the event, and may have done otherwise then: the file inputs/"),
                 transcript.err());
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void whatComesThroughPipesIsRunAndKept() throws Exception {
+        pipe(folder.resolve("net.yaml"), NETWORK);
+        String scenario = pipe(folder.resolve("piped.yaml"), SCENARIO.replace("nets/two-towns", "net"));
+        String out = folder.resolve("out").toString();
+
+        run(0, "run", scenario, "--out", out);
+
+        run(0, "replay", latest().toString());
+        run(3, "run", scenario, "--out", out, "--shard", "1/2");
+        assertTrue(transcript.err().contains("is a pipe, and every part has to read it"), transcript.err());
+    }
+
+    private static String pipe(Path file, String text) throws Exception {
+        assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
+        Thread writer = new Thread(new FutureTask<>(() -> Files.writeString(file, text)));
+        writer.setDaemon(true);
+        writer.start();
+        return file.toString();
+    }
+
+    @Test
+    void theSummaryOfASuiteIsToldFromARun() throws IOException {
+        Path suite = SmallScenario.write(
+                folder,
+                "all.yaml",
+                "schema_version: 1\nname: all\ntitle: All\nsuite: ["
+                        + scenario().getFileName() + "]\n");
+        run(0, "suite", suite.toString(), "--out", folder.resolve("out").toString());
+
+        run(3, "view", folder.resolve("out/latest").toString());
+
+        assertTrue(
+                transcript.err().contains("it sums up a suite or a sweep; give the folder of one"), transcript.err());
     }
 
     @Test

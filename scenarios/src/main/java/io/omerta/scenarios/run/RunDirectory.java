@@ -144,6 +144,10 @@ public final class RunDirectory {
         String name = name(prefix, identity);
         Path parent = out.resolve(folder);
         Path latest = out.resolve(LATEST);
+        if (folder.equals(LATEST)) {
+            throw new InvalidInputException(unwritable(out) + latest
+                    + " is the link to the newest run; give the scenario another name, with --set name=NAME");
+        }
         if (Files.isDirectory(latest, LinkOption.NOFOLLOW_LINKS)) {
             throw new InvalidInputException(unwritable(out) + latest
                     + " is a folder, where the link to the newest run belongs; move it away" + OTHER_FOLDER);
@@ -178,6 +182,15 @@ public final class RunDirectory {
             } catch (FileAlreadyExistsException taken) {
                 number++; // by another run of the same, or by what was left when one was killed
             }
+        }
+    }
+
+    /** Whether a folder sums up a suite or a sweep, whose runs have folders of their own. */
+    public static boolean isSummary(Path folder) {
+        try {
+            return String.valueOf(folder.toRealPath().getFileName()).matches("(suite|sweep)-\\p{XDigit}{8}.*");
+        } catch (IOException missing) {
+            return false;
         }
     }
 

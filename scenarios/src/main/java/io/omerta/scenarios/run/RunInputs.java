@@ -3,6 +3,7 @@ package io.omerta.scenarios.run;
 import io.omerta.scenarios.load.PluginFolder;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ShippedFiles;
+import io.omerta.scenarios.load.yaml.InputBytes;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
@@ -105,7 +106,7 @@ final class RunInputs {
 
     private byte[] read(String name) throws IOException {
         try {
-            return Files.readAllBytes(directory.resolve(name));
+            return InputBytes.of(directory.resolve(name), Integer.MAX_VALUE);
         } catch (NoSuchFileException gone) {
             throw new InvalidInputException(name + " was there when the scenario was read, and is gone", gone);
         }

@@ -67,8 +67,10 @@ public final class TraceFile {
     public static Content read(Path directory) {
         Path file = directory.resolve(NAME);
         if (!Files.isRegularFile(file)) {
-            throw new InvalidInputException(
-                    directory + " is not the directory of a run: it has no " + NAME + "; try out/latest");
+            throw new InvalidInputException(directory + " is not the directory of a run: "
+                    + (RunDirectory.isSummary(directory)
+                            ? "it sums up a suite or a sweep; give the folder of one of its runs, such as out/NAME/seed-1-..."
+                            : "it has no " + NAME + "; try out/latest"));
         }
         try {
             JsonNode root = JSON.readTree(Files.readAllBytes(file));

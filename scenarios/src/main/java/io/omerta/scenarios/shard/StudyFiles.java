@@ -33,6 +33,11 @@ public final class StudyFiles {
         if (Files.isDirectory(place)) {
             return; // by another part
         }
+        for (String file : files) {
+            if (!Files.isRegularFile(directory.resolve(file))) {
+                throw new InvalidInputException(file + " is a pipe, and every part has to read it; save it as a file");
+            }
+        }
         // Not a temporary directory of the Java platform, which is closed to everybody else: results are to be shared.
         Path draft = parts.resolve("." + FOLDER + "-" + ProcessHandle.current().pid() + "-" + System.nanoTime());
         try {

@@ -108,6 +108,16 @@ class RunDirectoryTest {
     }
 
     @Test
+    void noRunIsWrittenThroughTheLinkToTheNewest() {
+        finish(RunDirectory.prepare(folder, SCENARIO, ""));
+        Scenario latest = Runs.scenario(Runs.GOSSIP, "name=latest");
+
+        var refusal = assertThrows(InvalidInputException.class, () -> RunDirectory.prepare(folder, latest, ""));
+
+        assertTrue(refusal.getMessage().contains("give the scenario another name"), refusal.getMessage());
+    }
+
+    @Test
     void theSameRunAgainTakesThePlaceOfTheFirst() throws IOException {
         Path first = finish(RunDirectory.prepare(folder, SCENARIO, ""));
         Files.writeString(first.resolve("left-over"), "");

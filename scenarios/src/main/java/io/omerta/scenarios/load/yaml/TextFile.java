@@ -72,8 +72,8 @@ public record TextFile(String text, String sha256) {
             throw new Unreadable(file, "", "this is a directory; give a " + kind + " inside it" + listing(file));
         }
         byte[] bytes;
-        try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes(longest + 1);
+        try {
+            bytes = InputBytes.of(file, longest + 1);
             if (bytes.length > longest) {
                 long size = Math.max(Files.size(file), bytes.length);
                 throw new Unreadable(
