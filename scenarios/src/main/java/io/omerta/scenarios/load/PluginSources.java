@@ -31,7 +31,7 @@ import javax.tools.ToolProvider;
 
 /** Plug-ins that are Java sources: one file, or a folder. They are compiled, and what they add is found without a registration. */
 final class PluginSources {
-    private static final List<Class<? extends Extension<?>>> POINTS = List.of(
+    static final List<Class<? extends Extension<?>>> POINTS = List.of(
             WorkloadKinds.class,
             DelayLawKinds.class,
             OverlayKinds.class,

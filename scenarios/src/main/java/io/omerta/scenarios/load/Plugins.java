@@ -101,23 +101,27 @@ final class Plugins {
         synchronized (KNOWN) {
             Extensions known = KNOWN.get(jars);
             if (known == null) {
-                known = new Extensions(new URLClassLoader(
-                        jars.stream().map(Plugins::url).toArray(URL[]::new), Plugins.class.getClassLoader()));
+                known = new Extensions(new URLClassLoader(urls(jars), Plugins.class.getClassLoader()));
                 KNOWN.put(List.copyOf(jars), known);
             }
             return known;
         }
     }
 
-    private static URL url(InputFile jar) {
+    private static URL[] urls(List<InputFile> jars) {
+        HiddenClasses hidden = new HiddenClasses();
+        List<URL> urls = new ArrayList<>();
         try {
-            Path path = Path.of(jar.path());
-            return (PluginSources.isSource(path) ? PluginSources.compile(path) : path)
-                    .toUri()
-                    .toURL();
+            for (InputFile jar : jars) {
+                Path path = Path.of(jar.path());
+                Path classes = PluginSources.isSource(path) ? PluginSources.compile(path) : path;
+                hidden.refuse(path, classes);
+                urls.add(classes.toUri().toURL());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        return urls.toArray(URL[]::new);
     }
 
     /** Why a jar or a folder of classes can add nothing; empty if it can. */

@@ -93,6 +93,43 @@ class PluginsTest {
     }
 
     @Test
+    void aClassThatAnotherPluginWouldHideIsRefused() throws IOException {
+        plugin("old", kinds("One", "my-pings", "null"));
+        plugin("same", kinds("One", "my-pings", "null"));
+        plugin("new", kinds("One", "my-pongs", "null"));
+        assertEquals(
+                0,
+                java.util.spi.ToolProvider.findFirst("jar")
+                        .orElseThrow()
+                        .run(
+                                System.out,
+                                System.err,
+                                "cf",
+                                folder.resolve("new.jar").toString(),
+                                "-C",
+                                folder.resolve("new").toString(),
+                                "."));
+        Files.writeString(folder.resolve("A.java"), "class A {} class Helper { int a; }");
+        Files.writeString(folder.resolve("B.java"), "class B {} class Helper { int b; }");
+
+        assertEquals("ping", load("old, same", "ping").mesh().workload().type());
+        assertTrue(
+                messageOf("old, new", "ping").contains("the class One of " + folder.resolve("new") + " would not run"));
+        assertTrue(messageOf("old, new.jar", "ping").contains("would not run, as " + folder.resolve("old") + " has"));
+        assertTrue(messageOf("A.java, B.java", "ping").contains("the class Helper of"));
+    }
+
+    @Test
+    void anEditedCopyOfAClassOfTheProgramIsRefused() throws IOException {
+        Files.writeString(
+                folder.resolve("PingModel.java"), "package io.omerta.sim.network.workload; class PingModel {}");
+
+        String message = messageOf("PingModel.java", "ping");
+
+        assertTrue(message.contains("the program has one of that name; give it a package of your own"), message);
+    }
+
+    @Test
     void aPluginThatFailsIsNamed() throws IOException {
         plugin(
                 "bad",

@@ -1,0 +1,83 @@
+package io.omerta.scenarios.load;
+
+import io.omerta.scenarios.load.yaml.TextFile;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import javax.lang.model.SourceVersion;
+
+/**
+ * Finds classes of plug-ins that would never run, since Java takes the first of a name: the program's, or that of an earlier plug-in.
+ * Of a jar only the classes that it registers are looked at, as jars may well bring the same libraries.
+ */
+final class HiddenClasses {
+    private static final String ENDING = ".class";
+
+    private final Map<String, Owned> seen = new TreeMap<>();
+
+    private record Owned(Path plugin, String sha256) {}
+
+    /**
+     * @param classes its jar or folder of classes, which is another for sources
+     * @throws InvalidInputException if one of them is hidden
+     */
+    void refuse(Path plugin, Path classes) throws IOException {
+        if (Files.isDirectory(classes)) {
+            refuse(plugin, classes, !plugin.equals(classes));
+            return;
+        }
+        try (FileSystem jar = FileSystems.newFileSystem(classes)) {
+            refuse(plugin, jar.getPath("/"), false);
+        }
+    }
+
+    private void refuse(Path plugin, Path root, boolean isSources) throws IOException {
+        for (String file : isSources ? all(root) : registered(root)) {
+            if (!Files.isRegularFile(root.resolve(file))) {
+                continue;
+            }
+            String name = file.substring(0, file.length() - ENDING.length()).replace('/', '.');
+            // A jar may hold the program's own classes, and a project that tests its model has that on the class path.
+            if (isSources && name.startsWith("io.omerta.") && HiddenClasses.class.getResource("/" + file) != null) {
+                throw new InvalidInputException("the class " + name + " of " + plugin
+                        + " would not run, as the program has one of that name; give it a package of your own");
+            }
+            Owned own = new Owned(plugin, TextFile.sha256(Files.readAllBytes(root.resolve(file))));
+            Owned first = seen.computeIfAbsent(name, any -> own);
+            if (!first.sha256().equals(own.sha256())) {
+                throw new InvalidInputException("the class " + name + " of " + plugin + " would not run, as "
+                        + first.plugin() + " has another of that name; rename it, or leave out one of the two");
+            }
+        }
+    }
+
+    private static List<String> all(Path folder) throws IOException {
+        return PluginFolder.files(folder).stream()
+                .map(file -> folder.relativize(file).toString().replace('\\', '/'))
+                .filter(file -> file.endsWith(ENDING))
+                .toList();
+    }
+
+    private static List<String> registered(Path root) throws IOException {
+        List<String> files = new ArrayList<>();
+        for (Class<?> point : PluginSources.POINTS) {
+            Path list = root.resolve("META-INF/services/" + point.getName());
+            if (Files.isRegularFile(list)) {
+                new String(Files.readAllBytes(list), StandardCharsets.UTF_8)
+                        .lines()
+                        .map(line -> line.replaceFirst("#.*", "").strip())
+                        .filter(SourceVersion::isName) // the service loader reports the others
+                        .forEach(name -> files.add(name.replace('.', '/') + ENDING));
+            }
+        }
+        return files;
+    }
+}
