@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows a job and brings out what its tasks have written, in their order. */
@@ -130,8 +131,7 @@ final class SwarmResults {
     /** What comes later waits for what comes first, as long as that may still come. */
     private void bringOut(Path results, boolean isOver, ProgressLine progress) {
         for (; ends.containsKey(printed) || (isOver && ends.higherKey(printed) != null); printed++) {
-            JsonNode end = ends.get(printed);
-            if (end != null && !end.path("given_up").asBoolean()) {
+            if (hasResult(ends.get(printed))) {
                 progress.close();
                 try {
                     bringOut(results, printed);
@@ -176,6 +176,7 @@ final class SwarmResults {
         }
         writeTable();
         tell(failed, "failed");
+        tell(leftOver(), "have files in " + out + " from an earlier job, and none from this one");
         tell(missing, "brought no result");
         tell(twice, "may have run more than once, since a machine was lost that had begun them");
         terminal.err()
@@ -183,6 +184,28 @@ final class SwarmResults {
                         + view.path("tasks").asInt() + " tasks done, for at most "
                         + view.path("credits_at_most").asText() + " credits");
         return (!missing.isEmpty() ? CliExit.INCONCLUSIVE : !failed.isEmpty() ? CliExit.VIOLATED : CliExit.HELD).code();
+    }
+
+    /** Whoever reads all files of the folder takes them for results. */
+    private List<String> leftOver() {
+        if (out == null) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(out)) {
+            return files.map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> name.matches("[0-9]{1,9}\\.out"))
+                    .map(name -> Integer.valueOf(name.substring(0, name.indexOf('.'))))
+                    .filter(task -> !hasResult(ends.get(task)))
+                    .sorted()
+                    .map(String::valueOf)
+                    .toList();
+        } catch (IOException e) {
+            throw new InvalidInputException(out + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static boolean hasResult(@Nullable JsonNode end) {
+        return end != null && !end.path("given_up").asBoolean();
     }
 
     private void tell(List<String> tasks, String what) {

@@ -82,6 +82,20 @@ class StandInNodeTest {
     }
 
     @Test
+    void filesOfAnEarlierJobAreNotTakenForResults() throws IOException {
+        Path out = Files.createDirectory(temporary.resolve("out"));
+        for (int task : List.of(1, 2, 10)) {
+            Files.writeString(out.resolve(task + ".out"), "earlier");
+        }
+        try (AdminSocket unused = endedJob()) {
+            assertEquals(2, run("swarm", "results", "abc", "--out", out.toString()));
+        }
+
+        assertTrue(transcript.err().contains("from an earlier job, and none from this one: 1, 10\n"), transcript.err());
+        assertEquals("earlier", Files.readString(out.resolve("10.out")));
+    }
+
+    @Test
     void resultsThatCannotBePrintedAreAnError() throws IOException {
         PrintStream full = new PrintStream(
                 new OutputStream() {
