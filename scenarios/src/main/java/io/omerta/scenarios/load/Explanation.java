@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds keys by path and describes them. */
 final class Explanation {
@@ -39,8 +40,12 @@ final class Explanation {
             List<Found> found = steps.get(segment);
             if (found != null) {
                 matches = found;
-                nodes = found.stream()
-                        .<SchemaNode<?>>map(match -> match.key().type().in(extensions))
+                // A kind may be named as a key is: "sessions" is a workload, and how many it has.
+                nodes = Stream.concat(
+                                found.stream()
+                                        .<SchemaNode<?>>map(
+                                                match -> match.key().type().in(extensions)),
+                                Stream.ofNullable(kind))
                         .toList();
             } else if (kind != null) {
                 matches = List.of();

@@ -22,6 +22,12 @@ import org.junit.jupiter.api.Test;
 
 class ExplanationTest {
     @Test
+    void aKindThatIsNamedAsAKeyLeadsToItsKeys() {
+        assertTrue(Schema.explain("workload.sessions.until").startsWith("workload.sessions.until\n"));
+        assertTrue(Schema.explain("workload.sessions").contains("workload.sessions.sessions\n"));
+    }
+
+    @Test
     void aKeyIsExplainedWithTypeDefaultAndExample() {
         assertEquals(
                 """
