@@ -8,9 +8,8 @@ final class Throughput {
 
     String text(String variant, int completed, int total, long events) {
         double seconds = Math.max(1e-3, (System.nanoTime() - startNanos) / 1e9);
-        String rest = completed == 0
-                ? ""
-                : String.format(Locale.ROOT, ", about %s left", duration(seconds / completed * (total - completed)));
+        double left = completed == 0 ? 0 : seconds / completed * (total - completed);
+        String rest = left < 1 ? "" : ", about " + duration(left) + " left";
         return String.format(
                 Locale.ROOT,
                 "%d of %d replications%s, %.1f M events%s",

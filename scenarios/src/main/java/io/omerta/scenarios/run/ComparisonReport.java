@@ -89,7 +89,7 @@ public final class ComparisonReport {
         }
         String where = "replication " + divergence.replication()
                 + (divergence.variant().isEmpty() ? "" : " of variant " + divergence.variant());
-        TracedEvent event = divergence.first() != null ? divergence.first() : divergence.second();
+        TracedEvent event = divergence.earlier();
         return event == null
                 ? "What was recorded of " + where + " differs, but run again now, both do the same."
                 : "The runs differ from event " + NumberText.count(event.index()) + " of " + where + " on, at "

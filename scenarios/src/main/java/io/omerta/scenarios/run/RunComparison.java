@@ -58,6 +58,12 @@ public final class RunComparison {
             common = List.copyOf(common);
         }
 
+        /** Of the two that differ; null if there is none. */
+        @Nullable
+        TracedEvent earlier() {
+            return first == null || (second != null && second.timeNanos() < first.timeNanos()) ? second : first;
+        }
+
         /** A sentence about events that differ in their numbers alone, or "". */
         public String numbering() {
             if (renumbered != null) {

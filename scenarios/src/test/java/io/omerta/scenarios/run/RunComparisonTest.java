@@ -60,6 +60,7 @@ class RunComparisonTest {
         assertNotNull(divergence.second());
         assertEquals("control", divergence.second().type());
         assertEquals(seconds * 1_000_000_000L, divergence.second().timeNanos());
+        assertEquals(divergence.second(), divergence.earlier());
         assertEquals(3, divergence.common().size());
         assertNotNull(divergence.renumbered());
         assertEquals(1_000_000_000L, divergence.renumbered().timeNanos());
