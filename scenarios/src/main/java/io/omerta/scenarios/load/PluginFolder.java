@@ -62,6 +62,6 @@ public final class PluginFolder {
         String name = String.valueOf(folder.getFileName());
         return name.startsWith(".")
                 || name.matches("parts-\\p{XDigit}{8}")
-                || Files.exists(folder.resolve("result.json"));
+                || Files.exists(folder.resolve("scenario.resolved.yaml"));
     }
 }
