@@ -1,6 +1,7 @@
 package io.omerta.cli;
 
 import io.omerta.scenarios.load.PluginFolder;
+import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
@@ -80,8 +81,7 @@ record SharedStudy(
         for (Scenario scenario : scenarios) {
             Path own = Path.of(scenario.inputs().get(0).path());
             files.add(own.toString());
-            scenario.inputs().stream()
-                    .skip(1)
+            ShippedFiles.others(scenario).stream()
                     .map(input -> own.resolveSibling(input.path()))
                     .flatMap(input -> filesOf(input).stream())
                     .forEach(file -> files.add(file.toString()));
@@ -91,7 +91,7 @@ record SharedStudy(
 
     private static List<Path> filesOf(Path input) {
         if (!Files.isDirectory(input)) {
-            return Files.exists(input) ? List.of(input) : List.of(); // shipped ones have names that are no files
+            return List.of(input);
         }
         try {
             return PluginFolder.files(input);

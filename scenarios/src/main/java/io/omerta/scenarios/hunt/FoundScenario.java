@@ -3,6 +3,7 @@ package io.omerta.scenarios.hunt;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.model.Scenario.InputFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,14 +66,10 @@ public final class FoundScenario {
     private static Map<String, String> pathsFrom(Path folder, ScenarioDraft draft) {
         Path before = draft.directory().toAbsolutePath().normalize();
         Map<String, String> paths = new TreeMap<>();
-        Objects.requireNonNull(draft.load(), "it has been run").inputs().stream()
-                .skip(1)
-                .map(InputFile::path)
-                .filter(path -> Files.exists(before.resolve(path))) // shipped ones have names that are no files
-                .forEach(path -> {
-                    String way = folder.relativize(before.resolve(path)).toString();
-                    paths.put(path, way.isEmpty() ? "." : way);
-                });
+        for (InputFile file : ShippedFiles.others(Objects.requireNonNull(draft.load(), "it has been run"))) {
+            String way = folder.relativize(before.resolve(file.path())).toString();
+            paths.put(file.path(), way.isEmpty() ? "." : way);
+        }
         return paths;
     }
 

@@ -19,8 +19,6 @@ import javax.lang.model.SourceVersion;
  * Of a jar only the classes that it registers are looked at, as jars may well bring the same libraries.
  */
 final class HiddenClasses {
-    private static final String ENDING = ".class";
-
     private final Map<String, Owned> seen = new TreeMap<>();
 
     private record Owned(Path plugin, String sha256) {}
@@ -40,11 +38,11 @@ final class HiddenClasses {
     }
 
     private void refuse(Path plugin, Path root, boolean isSources) throws IOException {
-        for (String file : isSources ? all(root) : registered(root)) {
+        for (String name : isSources ? PluginSources.classNames(root) : registered(root)) {
+            String file = name.replace('.', '/') + ".class";
             if (!Files.isRegularFile(root.resolve(file))) {
                 continue;
             }
-            String name = file.substring(0, file.length() - ENDING.length()).replace('/', '.');
             // A jar may hold the program's own classes, and a project that tests its model has that on the class path.
             if (isSources && name.startsWith("io.omerta.") && HiddenClasses.class.getResource("/" + file) != null) {
                 throw new InvalidInputException("the class " + name + " of " + plugin
@@ -59,15 +57,8 @@ final class HiddenClasses {
         }
     }
 
-    private static List<String> all(Path folder) throws IOException {
-        return PluginFolder.files(folder).stream()
-                .map(file -> folder.relativize(file).toString().replace('\\', '/'))
-                .filter(file -> file.endsWith(ENDING))
-                .toList();
-    }
-
     private static List<String> registered(Path root) throws IOException {
-        List<String> files = new ArrayList<>();
+        List<String> names = new ArrayList<>();
         for (Class<?> point : PluginSources.POINTS) {
             Path list = root.resolve("META-INF/services/" + point.getName());
             if (Files.isRegularFile(list)) {
@@ -75,9 +66,9 @@ final class HiddenClasses {
                         .lines()
                         .map(line -> line.replaceFirst("#.*", "").strip())
                         .filter(SourceVersion::isName) // the service loader reports the others
-                        .forEach(name -> files.add(name.replace('.', '/') + ENDING));
+                        .forEach(names::add);
             }
         }
-        return files;
+        return names;
     }
 }

@@ -17,7 +17,6 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -102,16 +101,21 @@ final class PluginSources {
                 .orElse("the sources do not compile");
     }
 
-    /** Writes which classes are extensions of what, where the service loader looks. */
-    private static void register(Path classes) throws IOException {
-        List<String> names = new ArrayList<>();
+    /** The names of what was compiled into a folder. */
+    static List<String> classNames(Path classes) throws IOException {
         try (Stream<Path> files = Files.walk(classes)) {
-            files.map(file -> classes.relativize(file).toString())
+            return files.map(file -> classes.relativize(file).toString())
                     .filter(file -> file.endsWith(".class"))
                     .sorted()
-                    .forEach(file -> names.add(
-                            file.substring(0, file.length() - ".class".length()).replace(File.separatorChar, '.')));
+                    .map(file ->
+                            file.substring(0, file.length() - ".class".length()).replace(File.separatorChar, '.'))
+                    .toList();
         }
+    }
+
+    /** Writes which classes are extensions of what, where the service loader looks. */
+    private static void register(Path classes) throws IOException {
+        List<String> names = classNames(classes);
         Path services = Files.createDirectories(classes.resolve("META-INF/services"));
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {classes.toUri().toURL()}, PluginSources.class.getClassLoader())) {

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +49,7 @@ final class RunInputs {
     static RunInputs keep(Scenario scenario, Path run) throws IOException {
         RunInputs inputs = new RunInputs(scenario, run);
         inputs.placeProtocols();
-        for (InputFile file : named(scenario)) {
+        for (InputFile file : ShippedFiles.others(scenario)) {
             if (Files.isDirectory(inputs.directory.resolve(file.path()))) {
                 inputs.copyFolder(file.path());
                 continue;
@@ -77,20 +76,9 @@ final class RunInputs {
         return lines.toString();
     }
 
-    /** The files of the user, without the scenario itself. */
-    private static List<InputFile> named(Scenario scenario) {
-        List<String> shipped = new ArrayList<>();
-        ShippedFiles.names()
-                .forEach((kind, names) -> names.forEach(name -> shipped.add(kind.replace(' ', '-') + ":" + name)));
-        return scenario.inputs().stream()
-                .skip(1)
-                .filter(file -> !shipped.contains(file.path()))
-                .toList();
-    }
-
     /** An import is looked for along the path of the file that imports: where there is one, protocols keep their paths. */
     private void placeProtocols() {
-        List<String> protocols = named(scenario).stream()
+        List<String> protocols = ShippedFiles.others(scenario).stream()
                 .map(InputFile::path)
                 .filter(path -> path.endsWith(".omt"))
                 .toList();
@@ -180,7 +168,7 @@ final class RunInputs {
     /** Files that are no longer what the run has read. */
     List<String> changedSince() {
         Map<String, Path> cassettes = cassettes();
-        return named(scenario).stream()
+        return ShippedFiles.others(scenario).stream()
                 .filter(file -> !cassettes.containsKey(file.path()))
                 .filter(file -> !Files.isDirectory(directory.resolve(file.path())))
                 .filter(file -> {
