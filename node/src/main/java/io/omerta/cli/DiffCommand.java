@@ -51,8 +51,9 @@ final class DiffCommand implements Callable<Integer> {
         if (exit == CliExit.HELD) {
             OtherMeasurements.print(terminal, first.result(), second.result());
         } else if (divergence != null) {
-            tellChanges(first);
-            tellChanges(second);
+            BuildInfo build = BuildInfo.ofProcess();
+            tellChanges(first, build);
+            tellChanges(second, build);
         }
         if (out != null) {
             new ComparisonPage(one, two).write(divergence, common, out, terminal);
@@ -61,8 +62,8 @@ final class DiffCommand implements Callable<Integer> {
     }
 
     /** The event is found by running both again. */
-    private void tellChanges(RecordedRun run) {
-        List<String> changes = run.changes(BuildInfo.ofProcess());
+    private void tellChanges(RecordedRun run, BuildInfo build) {
+        List<String> changes = run.changes(build);
         if (!changes.isEmpty()) {
             terminal.err()
                     .println(Warnings.note(

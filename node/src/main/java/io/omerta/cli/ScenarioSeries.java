@@ -28,7 +28,8 @@ record ScenarioSeries(
         RunOptions runOptions,
         StudyOptions studyOptions,
         List<String> arguments,
-        List<String> overrides) {
+        List<String> overrides,
+        BuildInfo build) {
     /** A scenario and the file that it was read from. */
     record Item(Path file, Scenario scenario) {}
 
@@ -51,7 +52,7 @@ record ScenarioSeries(
 
     /** Makes room for their summary, beside those of other scenarios or programs: one of them may be the baseline. */
     RunDirectory prepare(Suite suite, List<Item> items) {
-        StringBuilder label = new StringBuilder(ProgramIdentity.of(BuildInfo.ofProcess()));
+        StringBuilder label = new StringBuilder(ProgramIdentity.of(build));
         items.forEach(item -> label.append(RunDirectory.identity(item.scenario())));
         return RunDirectory.prepare(runOptions.out(), suite, label.toString());
     }
@@ -64,12 +65,11 @@ record ScenarioSeries(
      */
     List<Member> run(List<Item> items, CancellationToken cancellation, BiConsumer<Integer, Member> ended) {
         List<Member> members = new ArrayList<>();
-        BuildInfo build = BuildInfo.ofProcess();
         String program = ProgramIdentity.of(build);
         try (ProgressLine progress = new ProgressLine(terminal)) {
             for (int i = 0; i < items.size() && !cancellation.isCancelled(); i++) {
                 String place = (i + 1) + "/" + items.size() + " ";
-                Member member = run(items.get(i), place, build, program, cancellation, progress);
+                Member member = run(items.get(i), place, program, cancellation, progress);
                 if (member != null) {
                     members.add(member);
                     progress.close();
@@ -88,12 +88,7 @@ record ScenarioSeries(
 
     /** Runs one scenario and writes its own report; null if it was interrupted before a replication had finished. */
     private @Nullable Member run(
-            Item item,
-            String place,
-            BuildInfo build,
-            String program,
-            CancellationToken cancellation,
-            ProgressLine progress) {
+            Item item, String place, String program, CancellationToken cancellation, ProgressLine progress) {
         RunDirectory directory = RunDirectory.prepare(runOptions.out(), item.scenario(), program);
         try {
             RunOutcome outcome = ScenarioRun.run(

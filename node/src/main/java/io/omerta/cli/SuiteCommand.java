@@ -84,7 +84,8 @@ final class SuiteCommand implements Callable<Integer>, SharedCommand {
                 runOptions,
                 studyOptions,
                 spec.root().commandLine().getParseResult().originalArgs(),
-                overrides());
+                overrides(),
+                BuildInfo.ofProcess());
         if (Files.notExists(path)) {
             throw new InvalidInputException(
                     "there is no folder or suite file " + path + "; the shipped attacks are in scenarios/attacks");

@@ -99,7 +99,7 @@ final class SweepCommand implements Callable<Integer>, SharedCommand {
         RunDirectory directory = RunDirectory.prepareSweep(runOptions.out(), scenario, program);
         try {
             if (sweep.sensitivity() != null) {
-                return explore(scenario, sweep, sweep.sensitivity(), directory, cancellation);
+                return explore(scenario, sweep, sweep.sensitivity(), directory, build, cancellation);
             }
             List<RunResult> points = new ArrayList<>();
             try (ProgressLine progress = new ProgressLine(terminal)) {
@@ -137,13 +137,14 @@ final class SweepCommand implements Callable<Integer>, SharedCommand {
             Sweep sweep,
             Sensitivity sensitivity,
             RunDirectory directory,
+            BuildInfo build,
             CancellationToken cancellation)
             throws IOException {
         DesignRun run;
         try (ProgressLine progress = new ProgressLine(terminal)) {
             RunContext context = runOptions.context(
                     scenarioOptions.commandLine(arguments()),
-                    BuildInfo.ofProcess(),
+                    build,
                     progress,
                     told -> told,
                     cancellation,
