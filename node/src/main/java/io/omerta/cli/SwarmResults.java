@@ -105,7 +105,7 @@ final class SwarmResults {
     static int done(JsonNode view) {
         int done = 0;
         for (JsonNode end : view.path("ends")) {
-            done += end.path("given_up").asBoolean() ? 0 : 1;
+            done += hasResult(end) ? 1 : 0;
         }
         return done;
     }

@@ -102,11 +102,13 @@ var plots = {
       }
     });
     // An edge, where a layer holds something, shows a burst that is narrower than a pixel.
-    for (let i = data.kind === "areas" ? lines.length - 1 : -1; i >= 0; i--) {
-      const own = data.series[i];
-      const holds = (at) => own.y[at] > 0 && !look.hidden.has(own.name);
-      table.push(lines[i].y.map((y, at) => (holds(at - 1) || holds(at) || holds(at + 1) ? y : null)));
-      series.push({ stroke: own.colour, width: 1, points: { show: false }, spanGaps: false, paths });
+    if (data.kind === "areas") {
+      for (let i = lines.length - 1; i >= 0; i--) {
+        const own = data.series[i];
+        const holds = (at) => own.y[at] > 0 && !look.hidden.has(own.name);
+        table.push(lines[i].y.map((y, at) => (holds(at - 1) || holds(at) || holds(at + 1) ? y : null)));
+        series.push({ stroke: own.colour, width: 1, points: { show: false }, spanGaps: false, paths });
+      }
     }
     const whole = (values) => values.every((value) => value === null || Number.isInteger(value));
     const axis = { stroke: tools.colour("--soft"), grid: { stroke: tools.colour("--rule"), width: 1 }, ticks: { stroke: tools.colour("--rule") }, font: "13px system-ui", labelFont: "14px system-ui", labelSize: 22 };
