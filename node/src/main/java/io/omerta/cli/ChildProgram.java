@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import io.omerta.cli.agent.ScenarioTools;
 import io.omerta.cli.cluster.ThisProgram;
+import io.omerta.scenarios.load.yaml.Confinement;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,10 +17,17 @@ final class ChildProgram implements ScenarioTools.Program {
     /** As long as an interrupted run may take to write what it has. */
     private static final int PATIENCE_SECONDS = 60;
 
+    private final Confinement confinement;
+
+    ChildProgram(Confinement confinement) {
+        this.confinement = confinement;
+    }
+
     @Override
     public ScenarioTools.Output run(List<String> arguments, long seconds, Consumer<String> say)
             throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(ThisProgram.words(Omerta.class.getName()));
+        words.addAll(1, confinement.options());
         words.addAll(arguments);
         Process process = new ProcessBuilder(words).start();
         try {
@@ -28,7 +36,8 @@ final class ChildProgram implements ScenarioTools.Program {
                     CompletableFuture.supplyAsync(() -> text(process.inputReader(StandardCharsets.UTF_8), line -> {}));
             CompletableFuture<String> notes =
                     CompletableFuture.supplyAsync(() -> text(process.errorReader(StandardCharsets.UTF_8), say));
-            if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
+            boolean tookTooLong = !process.waitFor(seconds, TimeUnit.SECONDS);
+            if (tookTooLong) {
                 // By its handle: ending the process itself closes the streams on which it says what it has.
                 process.toHandle().destroy();
                 if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
@@ -36,7 +45,7 @@ final class ChildProgram implements ScenarioTools.Program {
                     process.waitFor();
                 }
             }
-            return new ScenarioTools.Output(process.exitValue(), results.join(), notes.join());
+            return new ScenarioTools.Output(process.exitValue(), results.join(), notes.join(), tookTooLong);
         } finally {
             process.destroyForcibly();
         }

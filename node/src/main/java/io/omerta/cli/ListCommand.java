@@ -66,7 +66,7 @@ final class ListCommand implements Callable<Integer> {
     }
 
     /** Below the current folder if that is where the program is, so that the paths can be typed as shown. */
-    private static Path shipped() {
+    static Path shipped() {
         Path home = Path.of(System.getProperty("omerta.home", ""));
         Path here = Path.of("").toAbsolutePath();
         Path scenarios = home.toAbsolutePath().resolve("scenarios").normalize();

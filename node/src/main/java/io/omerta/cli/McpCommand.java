@@ -6,7 +6,9 @@ import io.omerta.cli.agent.MachineTools;
 import io.omerta.cli.agent.ScenarioTools;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentedMachines;
+import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.model.InvalidInputException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +49,14 @@ final class McpCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = "Folder for results (default: ${DEFAULT-VALUE}).")
     private Path out = Path.of("out");
 
+    @Option(
+            names = "--scenarios",
+            paramLabel = "DIR",
+            description =
+                    "A folder whose files their scenarios may read and whose plug-ins they may run, beside that of"
+                            + " the shipped ones; may be repeated.")
+    private List<Path> scenarios = new ArrayList<>();
+
     McpCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -59,14 +69,31 @@ final class McpCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException("--spend: " + e.getMessage());
         }
+        Confinement confinement = confinement();
         try (RentedMachines machines = new RentedMachines(node.folder().machineSocket())) {
             List<AgentTool> tools = new ArrayList<>(new MachineTools(
                             machines, node.folder().root().resolve("agents").resolve("spent.json"), limit, allow)
                     .tools());
-            tools.addAll(new ScenarioTools(new ChildProgram(), out).tools());
+            tools.addAll(new ScenarioTools(new ChildProgram(confinement), out).tools());
             new AgentServer(BuildInfo.ofProcess().version(), INSTRUCTIONS, tools)
                     .serve(System.in, terminal.out().stream());
         }
         return CliExit.HELD.code();
+    }
+
+    private Confinement confinement() {
+        List<Path> folders = new ArrayList<>(List.of(ListCommand.shipped()));
+        for (Path folder : scenarios) {
+            if (!Files.isDirectory(folder)) {
+                throw new InvalidInputException("--scenarios: " + folder + " is not a folder");
+            }
+            folders.add(folder);
+        }
+        Confinement confinement = new Confinement(folders, out);
+        if (confinement.reads(node.folder().root())) {
+            throw new InvalidInputException("agents could read the keys in "
+                    + node.folder().root() + "; give --out and --scenarios folders that do not hold that of the node");
+        }
+        return confinement;
     }
 }

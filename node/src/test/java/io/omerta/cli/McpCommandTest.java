@@ -15,6 +15,10 @@ import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
 import io.modelcontextprotocol.spec.McpSchema.TextContent;
 import io.modelcontextprotocol.spec.McpSchema.Tool;
 import io.omerta.cli.cluster.ThisProgram;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,15 +35,26 @@ class McpCommandTest {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final List<String> SAID = new CopyOnWriteArrayList<>();
 
+    private static final String SECRET = "opensesame";
+
     @TempDir
     private static Path folder;
 
     private static McpSyncClient client;
 
     @BeforeAll
-    static void connect() {
+    static void connect() throws IOException {
         List<String> words = new ArrayList<>(ThisProgram.words(Omerta.class.getName()));
-        words.addAll(List.of("mcp", "--data", folder.resolve("node").toString(), "--out", folder.toString()));
+        words.addAll(List.of(
+                "mcp",
+                "--data",
+                folder.resolve("node").toString(),
+                "--out",
+                results().toString()));
+        words.addAll(List.of(
+                "--scenarios", Files.createDirectory(folder.resolve("open")).toString()));
+        Files.createDirectory(folder.resolve("node"));
+        Files.writeString(folder.resolve("node/identity.key"), "{\"secret\": \"" + SECRET + "\"}\n");
         ServerParameters program = ServerParameters.builder(words.get(0))
                 .args(words.subList(1, words.size()))
                 .build();
@@ -49,6 +64,10 @@ class McpCommandTest {
                 .progressConsumer(progress -> SAID.add(progress.message()))
                 .build();
         var unused = client.initialize();
+    }
+
+    private static Path results() {
+        return folder.resolve("results");
     }
 
     @AfterAll
@@ -78,7 +97,7 @@ class McpCommandTest {
     }
 
     @Test
-    void aScenarioInTheCallIsCheckedRunAndRead() {
+    void aScenarioInTheCallIsCheckedRunAndRead() throws IOException {
         Map<String, Object> scenario = Map.of("text", SmallScenario.GOSSIP);
         assertFalse(call("scenario_validate", scenario).isError());
         CallToolResult ran = call("scenario_run", scenario);
@@ -93,6 +112,8 @@ class McpCommandTest {
         assertTrue(text(call("result_read", Map.of("run", run))).contains("metrics.csv"));
         String metrics = text(call("result_read", Map.of("run", run, "file", "metrics.csv")));
         assertTrue(metrics.contains("network.sent"), metrics);
+        String replayed = text(ran).replaceFirst("(?s).*\nreplay +\\S+ run (\\S+).*", "$1");
+        assertEquals(SmallScenario.GOSSIP, Files.readString(Path.of(replayed)));
     }
 
     @Test
@@ -112,8 +133,67 @@ class McpCommandTest {
 
     @Test
     void onlyResultsAreReadAsResults() {
-        CallToolResult refused = call("result_read", Map.of("run", "..", "file", "../etc/hostname"));
-        assertTrue(refused.isError());
+        assertRefused("is none of the results", call("result_read", Map.of("run", "..", "file", "node/identity.key")));
+    }
+
+    private static void assertRefused(String reason, CallToolResult result) {
+        assertTrue(result.isError() && text(result).contains(reason), text(result));
+        assertFalse(text(result).contains(SECRET), text(result));
+    }
+
+    @Test
+    void noMessageQuotesAFileOfTheOwner() {
+        String key = folder.resolve("node/identity.key").toString();
+        assertRefused("agents read files only in", call("scenario_validate", Map.of("file", key)));
+        assertRefused("agents read files only in", call("scenario_validate", Map.of("file", "@" + key)));
+        assertRefused("a key is written like", call("scenario_explain", Map.of("key", "@" + key)));
+        assertRefused(
+                "agents read files only in",
+                call("scenario_run", Map.of("text", SmallScenario.GOSSIP, "set", List.of("network.preset=" + key))));
+    }
+
+    @Test
+    void aScenarioInAFolderThatWasOpenedIsRead() throws IOException {
+        Path scenario = SmallScenario.write(folder.resolve("open"), "small.yaml", SmallScenario.GOSSIP);
+        assertTrue(text(call("scenario_validate", Map.of("file", scenario.toString())))
+                .contains("valid: gossip"));
+    }
+
+    @Test
+    void aPluginElsewhereIsNotRun() throws IOException {
+        Path source = Files.writeString(folder.resolve("Model.java"), SECRET);
+        assertRefused(
+                "is not run",
+                call("scenario_validate", Map.of("text", SmallScenario.GOSSIP + "plugins: [" + source + "]\n")));
+    }
+
+    @Test
+    void noLanguageModelIsAskedWithTheOwnersKeys() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String scenario =
+                    """
+                    schema_version: 1
+                    network: {preset: omerta, nodes: 20}
+                    workload: {type: sessions, until: lock}
+                    agents:
+                      conversations: {mode: live}
+                      members:
+                        - name: buyer
+                          nodes: [node_0]
+                          decides: {type: llm, model: any, goal: Buy., base_url: "http://127.0.0.1:%d", key_variable: PATH}
+                    """
+                            .formatted(server.getLocalPort());
+            assertRefused("asks no language model", call("scenario_run", Map.of("text", scenario, "minutes", 1)));
+        }
+    }
+
+    @Test
+    void theKeysOfTheNodeAreNotAmongWhatIsOpened() {
+        Transcript transcript = Transcript.ofFiles();
+        assertEquals(
+                CliExit.INVALID_INPUT.code(),
+                Omerta.run(transcript.terminal(), "mcp", "--data", folder + "/node", "--out", folder.toString()));
+        assertTrue(transcript.err().contains("agents could read the keys in"), transcript.err());
     }
 
     @Test

@@ -91,7 +91,7 @@ public final class MachineTools {
                         (arguments, say) -> run(arguments)),
                 new AgentTool(
                         "machine_read_file",
-                        "Reads a file of a machine: as text, or in Base64 if it is none.",
+                        "Reads a file of a machine, and gives it as \"text\", or as \"base64\" if it is none.",
                         true,
                         machine().text("path", "Path on the machine."),
                         (arguments, say) -> read(arguments)),
@@ -256,14 +256,23 @@ public final class MachineTools {
 
     private String read(ToolArguments arguments) throws IOException {
         byte[] content = machines.read(running(arguments), arguments.text("path"), FILE_BYTES_MAX);
+        return content(content);
+    }
+
+    /** As machine_write_file takes it. Base64 is text too, so the answer has to say which it is. */
+    static String content(byte[] bytes) {
+        ObjectNode answer = JSON.createObjectNode();
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString();
+            answer.put(
+                    "text",
+                    StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(bytes))
+                            .toString());
         } catch (CharacterCodingException e) {
-            return Base64.getEncoder().encodeToString(content);
+            answer.put("base64", Base64.getEncoder().encodeToString(bytes));
         }
+        return answer.toPrettyString();
     }
 
     private String write(ToolArguments arguments) throws IOException {
@@ -274,7 +283,7 @@ public final class MachineTools {
         try {
             content = arguments.has("text")
                     ? arguments.text("text").getBytes(StandardCharsets.UTF_8)
-                    : Base64.getMimeDecoder().decode(arguments.text("base64"));
+                    : Base64.getDecoder().decode(arguments.text("base64").replaceAll("\\s", ""));
         } catch (IllegalArgumentException e) {
             throw new ToolException("base64: " + e.getMessage());
         }

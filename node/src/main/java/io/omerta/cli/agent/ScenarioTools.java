@@ -1,14 +1,16 @@
 package io.omerta.cli.agent;
 
+import io.omerta.scenarios.load.yaml.TextFile;
+import io.omerta.sim.record.RunResult;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Simulations, for an agent: it looks a scenario up, checks, runs and reads it. Results lie in one folder, where people find them. */
 public final class ScenarioTools {
@@ -25,12 +27,16 @@ public final class ScenarioTools {
      * What it has said.
      *
      * @param notes what it wrote beside its results
+     * @param tookTooLong whether it was ended because its time was over
      */
-    public record Output(int exitCode, String results, String notes) {}
+    public record Output(int exitCode, String results, String notes, boolean tookTooLong) {}
 
-    private static final int ANSWER_BYTES_MAX = 40_000;
+    private static final int ANSWER_CHARACTERS_MAX = 40_000;
     private static final int QUICK_SECONDS = 60;
     private static final int MINUTES_MAX = 240;
+
+    /** Below the results: the scenarios that were given as text. */
+    private static final String WRITTEN = "scenarios-of-agents";
 
     private final Program program;
     private final Path results;
@@ -57,16 +63,13 @@ public final class ScenarioTools {
                         new ToolInput()
                                 .optionalText(
                                         "key", "Dotted, such as network.overlay; without one, the keys at the top."),
-                        (arguments, say) -> quick(
-                                arguments.has("key") ? List.of("explain", arguments.text("key")) : List.of("explain"),
-                                say)),
+                        (arguments, say) -> quick(explanation(arguments), say)),
                 new AgentTool(
                         "scenario_validate",
                         "Checks a scenario without running it; every problem is shown with its line.",
                         true,
                         scenario(),
-                        (arguments, say) ->
-                                withFile(arguments, file -> quick(command("validate", file, arguments), say))),
+                        this::validate),
                 new AgentTool(
                         "scenario_run",
                         "Runs a scenario and gives its figures and verdicts, and the folder of its results for result_read."
@@ -78,11 +81,11 @@ public final class ScenarioTools {
                                 .optionalText("variant", "This variant of the scenario alone.")
                                 .optionalNumber(
                                         "minutes", 1, MINUTES_MAX, "End it after this time; 10 if you say nothing."),
-                        (arguments, say) -> withFile(arguments, file -> run(file, arguments, say))),
+                        this::run),
                 new AgentTool(
                         "result_read",
-                        "Reads a file of a run: metrics.csv has all figures, summary.json the verdicts. Without a file, names"
-                                + " those there are.",
+                        "Reads a file of a run: metrics.csv has all figures, summary.json the verdicts. Packed ones come as text."
+                                + " Without a file, names those there are.",
                         true,
                         new ToolInput()
                                 .text("run", "Folder of the run, as scenario_run has named it.")
@@ -93,29 +96,51 @@ public final class ScenarioTools {
 
     private static ToolInput scenario() {
         return new ToolInput()
-                .optionalText("file", "Path of the scenario.")
-                .optionalText("text", "The scenario itself, in YAML, instead of a file.")
+                .optionalText(
+                        "file", "Path of a shipped scenario, or of one in a folder that your owner has opened to you.")
+                .optionalText(
+                        "text", "The scenario itself, in YAML, instead of a file; it names files by their whole paths.")
                 .optionalTexts("set", "Values to change, such as network.nodes=1000.");
     }
 
-    private interface Use {
-        String of(Path file) throws IOException, InterruptedException;
+    /** The command line takes other words for options, or for the name of a file whose content it repeats. */
+    private static List<String> explanation(ToolArguments arguments) {
+        String key = arguments.text("key");
+        if (key.startsWith("@") || key.startsWith("-")) {
+            throw new ToolException("a key is written like network.overlay, not \"" + key + "\"");
+        }
+        return key.isEmpty() ? List.of("explain") : List.of("explain", key);
     }
 
-    private String withFile(ToolArguments arguments, Use use) throws IOException, InterruptedException {
+    private String validate(ToolArguments arguments, Consumer<String> say) throws IOException, InterruptedException {
+        if (isFile(arguments)) {
+            return quick(command("validate", Path.of(arguments.text("file")), arguments), say);
+        }
+        Path draft = draft(arguments.text("text"));
+        try {
+            return quick(command("validate", draft, arguments), say);
+        } finally {
+            Files.delete(draft);
+        }
+    }
+
+    private static boolean isFile(ToolArguments arguments) {
         if (arguments.has("file") == arguments.has("text")) {
             throw new ToolException("give either file or text");
         }
-        if (arguments.has("file")) {
-            return use.of(Path.of(arguments.text("file")));
-        }
-        Path file = Files.createTempFile("scenario-", ".yaml");
-        try {
-            Files.writeString(file, arguments.text("text"));
-            return use.of(file);
-        } finally {
-            Files.delete(file);
-        }
+        return arguments.has("file");
+    }
+
+    private Path draft(String text) throws IOException {
+        Path folder = Files.createDirectories(results.resolve(WRITTEN));
+        return Files.writeString(folder.resolve("draft-" + UUID.randomUUID() + ".yaml"), text);
+    }
+
+    /** A file that stays, for the command that repeats the run. The same text has the same name, which may be that of the run. */
+    private Path kept(String text) throws IOException {
+        Path draft = draft(text);
+        String name = "scenario-" + TextFile.ofText(text).sha256().substring(0, 16) + ".yaml";
+        return Files.move(draft, draft.resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static List<String> command(String name, Path file, ToolArguments arguments) {
@@ -127,7 +152,7 @@ public final class ScenarioTools {
             }
         }
         words.add("--");
-        words.add(file.toString());
+        words.add(file.toAbsolutePath().toString());
         return words;
     }
 
@@ -136,69 +161,46 @@ public final class ScenarioTools {
         if (output.exitCode() != 0) {
             throw new ToolException(cut(output.notes() + output.results()).strip());
         }
-        return output.results().isBlank() ? "no problems" : cut(output.results());
+        return answer(output);
     }
 
-    private String run(Path file, ToolArguments arguments, Consumer<String> say)
-            throws IOException, InterruptedException {
+    private String run(ToolArguments arguments, Consumer<String> say) throws IOException, InterruptedException {
+        Path file = isFile(arguments) ? Path.of(arguments.text("file")) : kept(arguments.text("text"));
         List<String> words = command("run", file, arguments);
         words.add(1, "--out=" + results);
-        Output output = program.run(words, arguments.number("minutes", 10) * 60, say);
+        long minutes = arguments.number("minutes", 10);
+        Output output = program.run(words, minutes * 60, say);
+        String late = output.tookTooLong()
+                ? "ended after " + minutes + " min; give it more minutes, or fewer nodes or replications\n"
+                : "";
         if (output.results().isBlank()) {
-            throw new ToolException(cut(output.notes()).strip());
+            throw new ToolException(late + cut(output.notes()).strip());
         }
-        return cut(output.results());
+        return late + answer(output);
     }
 
+    /** Its results, after the warnings among its notes; the others tell how far it was. */
+    private static String answer(Output output) {
+        return cut(output.notes()
+                        .lines()
+                        .filter(line -> line.startsWith(RunResult.WARNING))
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining())
+                + output.results());
+    }
+
+    /** The end stays, with the verdicts and the folder of a run. */
     private static String cut(String text) {
-        return text.length() <= ANSWER_BYTES_MAX ? text : text.substring(0, ANSWER_BYTES_MAX) + "\n... (cut)";
+        int half = ANSWER_CHARACTERS_MAX / 2;
+        return text.length() <= ANSWER_CHARACTERS_MAX
+                ? text
+                : text.substring(0, half) + "\n... (cut) ...\n" + text.substring(text.length() - half);
     }
 
     private String read(ToolArguments arguments) throws IOException {
-        Path run = inResults(results.resolve(arguments.text("run")));
-        if (!arguments.has("file")) {
-            try (Stream<Path> files = Files.walk(run)) {
-                return String.join(
-                        "\n",
-                        files.filter(Files::isRegularFile)
-                                .map(each -> run.relativize(each) + "  "
-                                        + each.toFile().length() + " bytes")
-                                .sorted()
-                                .toList());
-            }
-        }
-        Path file = inResults(run.resolve(arguments.text("file")));
-        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "r")) {
-            long offset = arguments.number("offset", 0);
-            open.seek(offset);
-            byte[] part = new byte[(int) Math.max(0, Math.min(ANSWER_BYTES_MAX, open.length() - offset))];
-            open.readFully(part);
-            int length = offset + part.length < open.length() ? wholeCharacters(part, open.read()) : part.length;
-            long next = offset + length;
-            return new String(part, 0, length, StandardCharsets.UTF_8)
-                    + (next < open.length() ? "\n... (go on with offset " + next + " of " + open.length() + ")" : "");
-        }
-    }
-
-    /** The length of a part without the beginning of a character of UTF-8, up to three bytes, that the next byte belongs to. */
-    private static int wholeCharacters(byte[] part, int next) {
-        int length = part.length;
-        for (int octet = next; (octet & 0xc0) == 0x80 && length > part.length - 3; octet = part[length]) {
-            length--;
-        }
-        return length;
-    }
-
-    /** An agent that may read results is not to read everything else through them. */
-    private Path inResults(Path path) throws IOException {
-        if (!Files.exists(path)) {
-            throw new ToolException(
-                    path + ": there is no such file; result_read without \"file\" names those of a run");
-        }
-        Path real = path.toRealPath();
-        if (!real.startsWith(results.toRealPath())) {
-            throw new ToolException(path + " is no result: those are in " + results);
-        }
-        return real;
+        ResultFiles files = new ResultFiles(results);
+        return arguments.has("file")
+                ? files.read(arguments.text("run"), arguments.text("file"), arguments.number("offset", 0))
+                : files.list(arguments.text("run"));
     }
 }

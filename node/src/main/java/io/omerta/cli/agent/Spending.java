@@ -42,7 +42,9 @@ final class Spending {
     /** A machine that an agent has. */
     record Entry(long sinceMillis, long millis, long microsPerHour) {
         long micros() {
-            return Math.floorDiv(Math.multiplyExact(microsPerHour, millis) + HOUR_MILLIS - 1, HOUR_MILLIS);
+            // In two parts, as the price times the milliseconds may have more than 64 bits.
+            return Math.multiplyExact(microsPerHour / HOUR_MILLIS, millis)
+                    + (microsPerHour % HOUR_MILLIS * millis + HOUR_MILLIS - 1) / HOUR_MILLIS;
         }
     }
 

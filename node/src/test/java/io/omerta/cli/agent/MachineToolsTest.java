@@ -82,6 +82,23 @@ class MachineToolsTest {
     }
 
     @Test
+    void aFileInBase64IsToldFromATextThatLooksSo() throws Exception {
+        JsonMapper json = new JsonMapper();
+        assertEquals(json.readTree("{\"base64\": \"/w==\"}"), json.readTree(MachineTools.content(new byte[] {-1})));
+        assertEquals(
+                json.readTree("{\"text\": \"/w==\"}"),
+                json.readTree(MachineTools.content(new byte[] {'/', 'w', '=', '='})));
+    }
+
+    @Test
+    void noSignOfOtherBase64IsLeftOut() {
+        ToolException refused = assertThrows(
+                ToolException.class,
+                () -> call("machine_write_file", Map.of("machine", "a", "path", "f", "base64", "ab-_cd-_")));
+        assertTrue(refused.getMessage().startsWith("base64: "), refused.getMessage());
+    }
+
+    @Test
     void aMachineThatCannotBeHadCostsNothing() throws Exception {
         node.refuse("nobody offers machines");
         assertThrows(RentException.class, () -> call("machine_rent", Map.of("minutes", 10)));

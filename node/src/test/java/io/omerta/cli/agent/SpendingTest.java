@@ -43,6 +43,13 @@ class SpendingTest {
     }
 
     @Test
+    void theLargestLimitIsCountedToo() throws IOException {
+        Spending rich = spending(2_000_000_000);
+        assertEquals(1_000_000_000 * Credits.MICROS, rich.reserve("a", 2 * HOUR_SECONDS, Long.MAX_VALUE));
+        assertEquals(0, rich.leftMicros());
+    }
+
+    @Test
     void theCheaperPriceThatWasFoundCounts() throws IOException {
         long unused = spending.reserve("reservation", HOUR_SECONDS, Long.MAX_VALUE);
         spending.rented("reservation", "machine", 2 * Credits.MICROS);

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.live;
 
+import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.agents.llm.Budget;
 import io.omerta.sim.agents.llm.Conversations;
@@ -39,12 +40,17 @@ public final class ModelAccess implements Conversations.Outside {
      * Conversations of the agents of a scenario, with access to models if they may be asked.
      *
      * @param environment gives the value of a variable, or null
-     * @throws InvalidInputException if a key that will be needed is not there
+     * @throws InvalidInputException if a key that will be needed is not there, or this process is confined
      */
     public static Conversations open(AgentsSpec agents, Function<String, @Nullable String> environment) {
         Conversations.Rules rules = agents.conversations();
         if (rules.mode() != Mode.LIVE && rules.mode() != Mode.RECORD) {
             return new Conversations(rules, null);
+        }
+        if (Confinement.isInForce()) {
+            throw new InvalidInputException(
+                    "an agent's scenario asks no language model, which would take its owner's keys and network;"
+                            + " replay a recording, with agents.conversations.mode=replay, or let the owner run it");
         }
         Map<String, String> secrets = new TreeMap<>();
         for (AgentSpec member : agents.members()) {

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.Scenario;
@@ -55,7 +56,9 @@ record FilesBeside(Path directory, Set<InputFile> inputs) implements NamedFiles 
     @Override
     public boolean exists(String path) {
         try {
-            return Files.exists(directory.resolve(path));
+            Path file = directory.resolve(path);
+            // What may not be read counts as there: reading it is refused, and nothing is told about it.
+            return Confinement.againstReading(file).isPresent() || Files.exists(file);
         } catch (InvalidPathException e) {
             return false;
         }

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario.InputFile;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
@@ -52,6 +54,11 @@ final class Plugins {
             if (item instanceof YamlNode.Scalar scalar && scalar.isText()) {
                 try {
                     Path path = files.directory().resolve(scalar.text());
+                    Optional<String> refusal = Confinement.againstRunning(path);
+                    if (refusal.isPresent()) {
+                        problems.add(item.span(), "the plug-in \"" + scalar.text() + "\" is not run", refusal.get());
+                        continue;
+                    }
                     String hash = sha256(path);
                     String wrong = PluginSources.isSource(path) ? "" : wrong(path);
                     if (!wrong.isEmpty()) {

@@ -19,6 +19,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -68,6 +69,10 @@ public record TextFile(String text, String sha256) {
 
     /** @param remedy follows if the file is too long */
     private static TextFile read(Path file, String kind, int longest, String remedy) throws Unreadable {
+        Optional<String> refusal = Confinement.againstReading(file);
+        if (refusal.isPresent()) {
+            throw new Unreadable(file, "", refusal.get());
+        }
         if (Files.isDirectory(file)) {
             throw new Unreadable(file, "", "this is a directory; give a " + kind + " inside it" + listing(file));
         }

@@ -1,0 +1,77 @@
+package io.omerta.cli.agent;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * The files of runs, as text for an agent.
+ *
+ * @param results folder that runs are written to
+ */
+record ResultFiles(Path results) {
+    private static final int PART_BYTES = 40_000;
+
+    /** The files of a run with their lengths, one a line. */
+    String list(String run) throws IOException {
+        Path folder = inResults(results.resolve(run));
+        try (Stream<Path> files = Files.walk(folder)) {
+            return String.join(
+                    "\n",
+                    files.filter(Files::isRegularFile)
+                            .map(each -> folder.relativize(each) + "  "
+                                    + each.toFile().length() + " bytes")
+                            .sorted()
+                            .toList());
+        }
+    }
+
+    /**
+     * A part of a file, which says where the next one begins.
+     *
+     * @param offset in bytes; of a packed file in those of its text
+     */
+    String read(String run, String name, long offset) throws IOException {
+        Path file = inResults(inResults(results.resolve(run)).resolve(name));
+        if (!Files.isRegularFile(file) || name.endsWith(".png")) {
+            throw new ToolException(name + " is no text; result_read without \"file\" names the files of a run");
+        }
+        boolean isPacked = name.endsWith(".gz");
+        try (InputStream stored = Files.newInputStream(file);
+                InputStream in = isPacked ? new GZIPInputStream(stored) : stored) {
+            if (in.skip(offset) < offset) {
+                throw new ToolException(name + " ends before offset " + offset);
+            }
+            byte[] part = in.readNBytes(PART_BYTES);
+            int next = in.read();
+            if (next < 0) {
+                return new String(part, StandardCharsets.UTF_8);
+            }
+            int length = wholeCharacters(part, next);
+            return new String(part, 0, length, StandardCharsets.UTF_8) + "\n... (go on with offset " + (offset + length)
+                    + (isPacked ? "" : " of " + Files.size(file)) + ")";
+        }
+    }
+
+    /** The length of a part without the beginning of a character of UTF-8, up to three bytes, that the next byte belongs to. */
+    private static int wholeCharacters(byte[] part, int next) {
+        int length = part.length;
+        for (int octet = next; (octet & 0xc0) == 0x80 && length > part.length - 3; octet = part[length]) {
+            length--;
+        }
+        return length;
+    }
+
+    /** An agent that may read results is not to read everything else through them, nor to learn what there is. */
+    private Path inResults(Path path) throws IOException {
+        if (!Files.exists(path) || !Files.exists(results) || !path.toRealPath().startsWith(results.toRealPath())) {
+            throw new ToolException(path + " is none of the results in " + results
+                    + "; result_read without \"file\" names those of a run");
+        }
+        return path.toRealPath();
+    }
+}
