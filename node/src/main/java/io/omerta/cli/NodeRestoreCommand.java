@@ -1,9 +1,11 @@
 package io.omerta.cli;
 
 import io.omerta.node.identity.BootstrapPeer;
+import io.omerta.node.identity.InviteLink;
 import io.omerta.node.service.NodeBackup;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -40,6 +42,12 @@ final class NodeRestoreCommand implements Callable<Integer> {
     @Option(names = "--ask", paramLabel = "HOST:PORT", description = "A member to ask; may be given several times.")
     private List<String> ask = new ArrayList<>();
 
+    @Option(
+            names = "--invite",
+            paramLabel = "INVITE",
+            description = "Of a member: it brings the network's terms, which keys alone lack, and whom to ask.")
+    private @Nullable String invite;
+
     NodeRestoreCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -52,6 +60,7 @@ final class NodeRestoreCommand implements Callable<Integer> {
                 from.toAbsolutePath(),
                 node.folder(),
                 members,
+                invite == null ? null : InviteLink.parse(invite, Instant.now()),
                 node.passphrase(),
                 NodeIdentityOptions.firstLine(sealFile));
         terminal.out().println("restored: " + node.folder().root());

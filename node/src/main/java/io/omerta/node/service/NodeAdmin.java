@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -279,7 +280,7 @@ final class NodeAdmin implements AdminSocket.Handler {
                         "others cannot reach this node at \"" + host + "\": an address is written HOST:PORT", e);
             }
         }
-        Instant now = Instant.now();
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         Invite invite = Invite.create(
                 node.folder().network(),
                 "omerta",

@@ -6,11 +6,11 @@ import io.omerta.node.file.FileTrouble;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
+import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.SealedBundle;
 import io.omerta.node.link.Link;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.LostChain;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.store.ChainFile;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.udp.UdpMesh;
@@ -23,10 +23,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * gets from its neighbours what has happened since, and takes up no session of which it may have forgotten something.
  */
 public final class NodeBackup {
+    private static final String TERMS = "terms";
+
     /** What is copied as it is, if it is there. Whatever else a folder holds can be lost. */
     private static final List<String> FILES = List.of(
             "identity.key",
@@ -42,7 +44,7 @@ public final class NodeBackup {
             "network.key.former",
             "names",
             "omerta.yaml",
-            "terms",
+            TERMS,
             "bootstrap",
             "peers",
             "chain");
@@ -101,10 +103,16 @@ public final class NodeBackup {
      *
      * @param from what {@link #write} has written, or a folder
      * @param ask further members to ask
+     * @param invite to the node's network, whose terms are taken and whose members are asked; or null
      * @throws NodeRefusedException if the folder is not free, or the copy cannot be used; nothing is left then
      */
     public static void restore(
-            Path from, NodeFolder to, List<BootstrapPeer> ask, char @Nullable [] passphrase, char @Nullable [] seal)
+            Path from,
+            NodeFolder to,
+            List<BootstrapPeer> ask,
+            @Nullable Invite invite,
+            char @Nullable [] passphrase,
+            char @Nullable [] seal)
             throws InterruptedException {
         if (Files.exists(to.chain())) {
             throw new NodeRefusedException(to.root() + ": there is a node already"
@@ -117,15 +125,19 @@ public final class NodeBackup {
                     throw new NodeRefusedException(from + ": there is no " + name + " in it");
                 }
             }
+            if (invite == null && !content.containsKey(TERMS)) {
+                throw new NodeRefusedException(
+                        from + ": there are no terms in it, without which a node knows of nobody's"
+                                + " money; give --invite with an invite of a member, or copy the file \"terms\" of one there");
+            }
             to.makeEmpty();
             boolean whole = false;
             try {
                 write(content, to);
-                if (!ask.isEmpty()) {
-                    List<BootstrapPeer> members = new ArrayList<>(to.introduced());
-                    members.addAll(ask);
-                    to.introduce(members);
+                if (invite != null) {
+                    follow(invite, to);
                 }
+                introduce(ask, to);
                 if (!content.containsKey("chain")) {
                     fetch(to, passphrase);
                 }
@@ -166,10 +178,29 @@ public final class NodeBackup {
         if (!content.containsKey("omerta.yaml")) {
             Files.writeString(to.config(), NodeConfig.template());
         }
-        if (!content.containsKey("terms")) {
-            TermsFile.write(to.terms(), NetworkTerms.usual());
-        }
         to.origin().doubt();
+    }
+
+    /** Terms may have changed since a backup, and a folder with keys has none. */
+    private static void follow(Invite invite, NodeFolder to) throws IOException {
+        if (!invite.key().networkId().equals(to.network().networkId())) {
+            throw new NodeRefusedException(
+                    "the invite is to the network " + invite.key().networkId()
+                            + ", and the keys are of " + to.network().networkId()
+                            + "; if its key was changed since, put the network.key of a member beside identity.key, or restore a"
+                            + " backup without the invite and give that to \"omerta node rekey\"");
+        }
+        Files.deleteIfExists(to.terms());
+        TermsFile.write(to.terms(), AgreedTerms.of(invite));
+        introduce(invite.bootstrap(), to);
+    }
+
+    private static void introduce(List<BootstrapPeer> further, NodeFolder to) {
+        if (!further.isEmpty()) {
+            to.introduce(Stream.concat(to.introduced().stream(), further.stream())
+                    .distinct()
+                    .toList());
+        }
     }
 
     private static void fetch(NodeFolder to, char @Nullable [] passphrase) throws InterruptedException {

@@ -5,27 +5,47 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InvalidIdentityException;
+import io.omerta.node.identity.Invite;
+import io.omerta.node.identity.InviteLink;
+import io.omerta.node.identity.NetworkKey;
 import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeBackupTest {
     private static final char[] SEAL = "correct horse".toCharArray();
 
+    private static final Map<PeerId, Long> MONEY = Map.of(PeerId.of(new byte[PeerId.BYTES]), 5_000_000L);
+
     @TempDir
     Path temporary;
 
     private NodeFolder made(String name) throws IOException {
-        return TestNodes.made(temporary.resolve(name), "100 ms");
+        NodeFolder folder = TestNodes.made(temporary.resolve(name), "100 ms");
+        AgreedTerms.give(folder, new TreeMap<>(MONEY));
+        return folder;
+    }
+
+    private static Invite invite(RunningNode by) {
+        JsonNode command =
+                JsonNodeFactory.instance.objectNode().put("command", "invite").put("address", "127.0.0.1:" + by.port());
+        return InviteLink.parse(new NodeAdmin(by).answer(command).path("invite").asText(), Instant.now());
     }
 
     private static void append(RunningNode node) {
@@ -71,8 +91,8 @@ class NodeBackupTest {
             NodeFolder restored = new NodeFolder(temporary.resolve("restored"));
             assertThrows(
                     InvalidIdentityException.class,
-                    () -> NodeBackup.restore(backup, restored, List.of(), null, "wrong".toCharArray()));
-            NodeBackup.restore(backup, restored, List.of(), null, SEAL);
+                    () -> NodeBackup.restore(backup, restored, List.of(), null, null, "wrong".toCharArray()));
+            NodeBackup.restore(backup, restored, List.of(), null, null, SEAL);
             try (RunningNode node = TestNodes.start(restored)) {
                 awaitReady(node);
                 assertTrue(node.look(Peer::chain).height() >= height);
@@ -85,7 +105,12 @@ class NodeBackupTest {
                 Files.copy(folder.root().resolve(key), keys.resolve(key));
             }
             NodeFolder again = new NodeFolder(temporary.resolve("again"));
-            NodeBackup.restore(keys, again, List.of(asked), null, null);
+            NodeRefusedException refusal = assertThrows(
+                    NodeRefusedException.class,
+                    () -> NodeBackup.restore(keys, again, List.of(asked), null, null, null));
+            assertTrue(refusal.getMessage().contains("there are no terms in it"), refusal.getMessage());
+            NodeBackup.restore(keys, again, List.of(), invite(witness), null, null);
+            assertEquals(MONEY, again.networkTerms().metered().accountsMicros());
             Files.copy(folder.config(), again.config(), StandardCopyOption.REPLACE_EXISTING);
             try (RunningNode node = TestNodes.start(again)) {
                 awaitReady(node);
@@ -93,6 +118,24 @@ class NodeBackupTest {
             }
             assertEquals(0, witness.peer().book().proofs());
         }
+    }
+
+    @Test
+    void anInviteToAnotherNetworkIsRefusedAndLeavesNothing() throws Exception {
+        Path backup = temporary.resolve("backup");
+        NodeBackup.write(made("node"), backup, null, null);
+        NodeFolder stranger = made("stranger");
+        stranger.networkKeys()
+                .change(new NetworkKey("k".repeat(NetworkKey.BYTES).getBytes(StandardCharsets.UTF_8)));
+        NodeFolder restored = new NodeFolder(temporary.resolve("restored"));
+        try (RunningNode running = TestNodes.start(stranger)) {
+            Invite invite = invite(running);
+            NodeRefusedException refusal = assertThrows(
+                    NodeRefusedException.class,
+                    () -> NodeBackup.restore(backup, restored, List.of(), invite, null, null));
+            assertTrue(refusal.getMessage().startsWith("the invite is to the network "), refusal.getMessage());
+        }
+        assertFalse(restored.hasIdentity());
     }
 
     @Test
@@ -104,7 +147,7 @@ class NodeBackupTest {
         byte[] before = Files.readAllBytes(other.chain());
         try (RunningNode running = TestNodes.start(other)) {
             NodeRefusedException refusal = assertThrows(
-                    NodeRefusedException.class, () -> NodeBackup.restore(backup, other, List.of(), null, null));
+                    NodeRefusedException.class, () -> NodeBackup.restore(backup, other, List.of(), null, null, null));
             assertTrue(refusal.getMessage().contains("there is a node already, and it runs"), refusal.getMessage());
             assertFalse(running.folder().root().resolve("origin").toFile().length() == 0);
         }

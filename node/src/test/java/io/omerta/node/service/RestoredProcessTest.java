@@ -124,7 +124,7 @@ class RestoredProcessTest {
         if (way == Way.BACKUP) {
             Path file = to.resolveSibling(to.getFileName() + ".backup");
             NodeBackup.write(from, file, null, null);
-            NodeBackup.restore(file, copy, List.of(), null, null);
+            NodeBackup.restore(file, copy, List.of(), null, null, null);
         } else {
             try (Stream<Path> files = Files.list(from.root())) {
                 Files.createDirectory(to);
