@@ -1,10 +1,14 @@
 package io.omerta.cli;
 
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,10 +53,14 @@ final class NodeIdentityOptions {
         if (file == null) {
             return null;
         }
-        try {
-            return Files.readAllLines(file).stream().findFirst().orElse("").toCharArray();
+        try (BufferedReader lines = Files.newBufferedReader(file)) {
+            return Objects.requireNonNullElse(lines.readLine(), "")
+                    .replaceFirst("^\\uFEFF", "")
+                    .toCharArray();
+        } catch (CharacterCodingException e) {
+            throw new InvalidInputException(file + ": the passphrase is no text in UTF-8; save it as that", e);
         } catch (IOException e) {
-            throw new InvalidInputException(file + ": the passphrase cannot be read", e);
+            throw new InvalidInputException(file + ": the passphrase cannot be read: " + FileTrouble.reason(e), e);
         }
     }
 }

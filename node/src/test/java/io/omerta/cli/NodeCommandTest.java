@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.store.FileJournal;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -259,6 +260,16 @@ class NodeCommandTest {
         Path backup = temporary.resolve("backup");
         assertEquals(3, node("backup", made("node"), backup.toString(), "--seal-file", empty));
         assertFalse(Files.exists(backup));
+    }
+
+    @Test
+    void aPassphraseIsTheSameHoweverItsFileWasSaved() throws IOException {
+        Path file = temporary.resolve("passphrase");
+        assertArrayEquals(
+                "größe".toCharArray(), NodeIdentityOptions.firstLine(Files.writeString(file, "\uFEFFgröße\r\n")));
+        Files.writeString(file, "größe", StandardCharsets.UTF_16);
+        assertEquals(3, node("init", temporary.resolve("sealed"), "--passphrase-file", file.toString()));
+        assertTrue(transcript.err().contains("no text in UTF-8"), transcript.err());
     }
 
     @Test

@@ -49,7 +49,16 @@ record PassphraseSeal(int memoryKiB, int passes, ByteString salt) {
 
     /** Null if the passphrase is another one, or what was sealed is damaged. */
     byte @Nullable [] open(char[] passphrase, String label, byte[] sealed) {
-        return key(passphrase).open(0, label.getBytes(StandardCharsets.UTF_8), sealed);
+        byte[] labelBytes = label.getBytes(StandardCharsets.UTF_8);
+        byte[] secret = key(passphrase).open(0, labelBytes, sealed);
+        if (secret != null) {
+            return secret;
+        }
+        // Earlier programs took the byte order mark of a file for a part of the passphrase in it.
+        char[] marked = new char[passphrase.length + 1];
+        marked[0] = '\uFEFF';
+        System.arraycopy(passphrase, 0, marked, 1, passphrase.length);
+        return key(marked).open(0, labelBytes, sealed);
     }
 
     private AeadKey key(char[] passphrase) {

@@ -106,6 +106,12 @@ class KeyFileTest {
     }
 
     @Test
+    void aKeyThatWasSealedWithTheByteOrderMarkOfAFileOpensWithoutIt() {
+        KeyFile.create(file, Kind.IDENTITY, SECRET, "\uFEFFcorrect horse".toCharArray(), CHEAP);
+        assertArrayEquals(SECRET, KeyFile.read(file, Kind.IDENTITY, PASSPHRASE));
+    }
+
+    @Test
     void aSealedKeyOpensWithItsPassphraseAlone() throws IOException {
         KeyFile.create(file, Kind.IDENTITY, SECRET, PASSPHRASE, CHEAP);
         assertTrue(KeyFile.isSealed(file));
