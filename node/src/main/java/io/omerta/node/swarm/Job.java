@@ -1,5 +1,6 @@
 package io.omerta.node.swarm;
 
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -231,13 +232,13 @@ public final class Job implements AutoCloseable {
                     ? "nobody who can be reached offers machines that suit"
                     : "all machines that suit are taken";
             for (; begun < wanted; begun++) {
-                Fleet.Place place = best(places);
+                Fleet.Place place = best(places, order.microsMax() - spent);
                 if (place == null) {
-                    break;
-                }
-                if (place.micros() > order.microsMax() - spent) {
-                    waitingFor = "another machine may cost more than is left of the sum that was set";
-                    endIfPenniless();
+                    if (best(places, Long.MAX_VALUE) != null) {
+                        waitingFor = "another machine may cost more than is left of the sum that was set, since all"
+                                + " of its --time counts";
+                        endIfPenniless();
+                    }
                     break;
                 }
                 spent += place.micros();
@@ -249,9 +250,10 @@ public final class Job implements AutoCloseable {
         return begun;
     }
 
-    private Fleet.@Nullable Place best(List<Fleet.Place> places) {
+    private Fleet.@Nullable Place best(List<Fleet.Place> places, long microsMax) {
         long now = System.nanoTime();
         return places.stream()
+                .filter(place -> place.micros() <= microsMax)
                 .filter(place -> place.free() > count(renting, place.provider()))
                 .filter(place -> {
                     Failing rests = failing.get(place.provider());
@@ -285,13 +287,13 @@ public final class Job implements AutoCloseable {
         } else if (pennilessSince == 0) {
             pennilessSince = System.nanoTime();
         } else if (System.nanoTime() - pennilessSince > PENNILESS_NANOS) {
-            tell("the sum that was set is used up");
+            tell("what is left of the sum pays for no machine; run the rest with a larger --sum or a shorter --time");
             end();
         }
     }
 
     private void rent(Fleet.Place place) {
-        String name = place.provider().toHex().substring(0, 8);
+        String name = ShortPeerId.of(place.provider()).hex();
         Fleet.Machine machine;
         try {
             machine = fleet.rent(place.provider(), line -> {

@@ -276,6 +276,15 @@ class JobTest {
     }
 
     @Test
+    void aProviderThatIsTooDearDoesNotKeepAJobFromACheapOne() throws Exception {
+        fleet.add(1, 3);
+        fleet.add(2, 1, 9_000_000);
+        start(3, noting("0.5"), 3, 3_000_000, false);
+        await(view -> view.state() == Job.State.DONE);
+        assertEquals(3_000_000, fleet.spentMicros());
+    }
+
+    @Test
     void theEndOfAJobEndsItsMachines() throws Exception {
         fleet.add(1, 2);
         start(4, "sleep 30; echo", 2, Long.MAX_VALUE, false);

@@ -22,10 +22,12 @@ final class ShellFleet implements Fleet {
     /** What one provider has. */
     private static final class Provider {
         final int count;
+        final long micros;
         boolean dead;
         int rented;
 
-        Provider(int count) {
+        Provider(int count, long micros) {
+            this.micros = micros;
             this.count = count;
         }
     }
@@ -70,7 +72,12 @@ final class ShellFleet implements Fleet {
     }
 
     synchronized void add(int provider, int count) {
-        providers.put(peer(provider), new Provider(count));
+        add(provider, count, MICROS);
+    }
+
+    /** @param micros what each of its machines costs */
+    synchronized void add(int provider, int count, long micros) {
+        providers.put(peer(provider), new Provider(count, micros));
     }
 
     /** Kills a provider with everything that runs there. */
@@ -100,7 +107,8 @@ final class ShellFleet implements Fleet {
     public synchronized List<Place> places() {
         return providers.entrySet().stream()
                 .filter(entry -> !entry.getValue().dead && !isCutOff && !silent.contains(entry.getKey()))
-                .map(entry -> new Place(entry.getKey(), entry.getValue().count - entry.getValue().rented, MICROS))
+                .map(entry -> new Place(
+                        entry.getKey(), entry.getValue().count - entry.getValue().rented, entry.getValue().micros))
                 .toList();
     }
 
@@ -111,7 +119,7 @@ final class ShellFleet implements Fleet {
             throw new IOException("it has none");
         }
         from.rented++;
-        spentMicros += MICROS;
+        spentMicros += from.micros;
         ShellMachine machine = new ShellMachine("m" + numbers++, provider);
         machines.add(machine);
         return machine;
