@@ -71,8 +71,8 @@ final class NodePayCommand implements Callable<Integer> {
         } else {
             terminal.out()
                     .println("signed: " + peer
-                            + " has not answered yet; it gets the money if it does within a day, or else it"
-                            + " comes back");
+                            + " has not taken the money yet, as one that is away or has just joined cannot. This node offers"
+                            + " it every ten minutes while it runs; after a day it comes back");
         }
         return (isSigning ? CliExit.INCONCLUSIVE : CliExit.HELD).code();
     }

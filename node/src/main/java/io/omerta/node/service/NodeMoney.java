@@ -36,6 +36,7 @@ import java.util.TreeMap;
 final class NodeMoney {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String CONSUMER = "Consumer";
+    private static final String LOCKED = "MONEY_LOCK";
     private static final String PAID = "MONEY_PAID";
     private static final String CLOSED = "MONEY_CLOSED";
     private static final int LISTED_MAX = 50;
@@ -66,12 +67,19 @@ final class NodeMoney {
         terms();
         Wallet wallet = look(Wallet::of);
         Chain chain = node.look(peer -> peer.chain());
+        List<Struct> locks = chain.blocks(chain.height()).stream()
+                .filter(block -> block.type().equals(LOCKED))
+                .map(block -> (Struct) block.body().get("lock"))
+                .toList();
+        Wallet.Charges charges = look(money -> Wallet.Charges.of(money, locks));
         ObjectNode answer = JSON.createObjectNode();
         answer.put("free_credits", Amount.text(wallet.freeMicros()));
         answer.put("locked_credits", Amount.text(wallet.lockedMicros()));
+        answer.put("deposit_credits", Amount.text(charges.depositsMicros()));
         answer.put("incoming_credits", Amount.text(wallet.incomingMicros()));
         answer.put("earned_credits", Amount.text(total(chain, CLOSED)));
         answer.put("spent_credits", Amount.text(total(chain, PAID)));
+        answer.put("fees_paid_credits", Amount.text(charges.feesMicros()));
         answer.put("risked_on_strangers_at_most", Amount.text(wallet.allowanceMicros()));
         if (!wallet.isAwake()) {
             answer.put(
@@ -94,7 +102,7 @@ final class NodeMoney {
                             "since",
                             Instant.ofEpochSecond(deal.lock().startSeconds()).toString())
                     .put("peer", node.names().text(deal.other()))
-                    .put("credits", (deal.isIncome() ? "+" : "-") + Amount.text(claimed))
+                    .put("credits", WalletText.credits(deal, claimed))
                     .put("for", WalletText.reason(deal, claimed))
                     .put("state", WalletText.state(deal, wallet.isAwake(), ZoneId.systemDefault()));
         });

@@ -18,10 +18,24 @@ public final class WalletText {
 
     private WalletText() {}
 
+    /** How much it is, with its sign. A gift is all of its lock, also before its receiver has claimed it. */
+    public static String credits(Wallet.Deal deal, long claimedMicros) {
+        return (deal.isIncome() ? "+" : "-")
+                + Amount.text(isUntaken(deal) ? deal.lock().amountMicros() : claimedMicros);
+    }
+
+    private static boolean isGift(Wallet.Deal deal) {
+        return deal.lock().rateMicros() <= RATE_OF_GIFTS;
+    }
+
+    private static boolean isUntaken(Wallet.Deal deal) {
+        return isGift(deal) && deal.step() == Wallet.Step.OPEN;
+    }
+
     /** For what it was paid, or is being paid. */
     public static String reason(Wallet.Deal deal, long claimedMicros) {
         MoneyLock lock = deal.lock();
-        if (lock.rateMicros() <= RATE_OF_GIFTS) {
+        if (isGift(deal)) {
             return "given";
         }
         String rate = " at " + Amount.text(lock.rateMicros()) + " an hour";
@@ -52,7 +66,7 @@ public final class WalletText {
     /** How far it is. */
     public static String state(Wallet.Deal deal, boolean isAwake, ZoneId zone) {
         return switch (deal.step()) {
-            case OPEN -> "goes on";
+            case OPEN -> isGift(deal) ? "not taken yet" : "goes on";
             case COUNTS -> "counts";
             case CONTESTED -> "contested: the same money was promised twice";
             case CLOSED -> isAwake

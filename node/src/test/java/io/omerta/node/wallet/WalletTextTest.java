@@ -7,26 +7,39 @@ import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WalletTextTest {
-    @Test
-    void thePriceOfWholeSecondsIsShownAsThatManySeconds() {
+    private static MoneyLock lock(long rateMicros) {
         PeerId peer = PeerId.of(new byte[PeerId.BYTES]);
-        MoneyLock lock = new MoneyLock(
+        return new MoneyLock(
                 Hash.of(new byte[Hash.BYTES]),
                 peer,
                 null,
                 PeerId.of("x".repeat(PeerId.BYTES).getBytes(StandardCharsets.US_ASCII)),
                 36_000_000,
-                3_600_000,
+                rateMicros,
                 0,
                 3_600,
                 List.of(),
                 0,
                 List.of());
-        Wallet.Deal deal = new Wallet.Deal(lock, true, Wallet.Step.COUNTS, 0, 0);
+    }
+
+    @Test
+    void aGiftHasItsAmountBeforeItIsTaken() {
+        Wallet.Deal gift = new Wallet.Deal(lock(1), false, Wallet.Step.OPEN, 0, 0);
+        assertEquals("-36", WalletText.credits(gift, 0));
+        assertEquals("not taken yet", WalletText.state(gift, true, ZoneOffset.UTC));
+        assertEquals(
+                "+0.5", WalletText.credits(new Wallet.Deal(lock(3_600_000), true, Wallet.Step.OPEN, 0, 0), 500_000));
+    }
+
+    @Test
+    void thePriceOfWholeSecondsIsShownAsThatManySeconds() {
+        Wallet.Deal deal = new Wallet.Deal(lock(3_600_000), true, Wallet.Step.COUNTS, 0, 0);
         for (int seconds = 60; seconds < 3_600; seconds++) {
             assertEquals(
                     seconds / 60 + " min " + seconds % 60 + " s at 3.6 an hour",

@@ -174,7 +174,7 @@ final class Folding {
         add(opened, lock.account(), layer, layer.cap(heard) + records.chargeMicros(lock));
         if (records.holdsStamp(lock)) {
             Opened owner = of(opened, lock.account());
-            (layer == own ? owner.ownDays : owner.firmDays).remove((Object) records.stampDay(lock));
+            (layer == own ? owner.ownDays : owner.firmDays).remove((Object) lock.stampDay());
         }
         add(opened, lock.provider(), layer, -layer.paid(heard));
         lock.witnesses().forEach(witness -> add(opened, witness, layer, -terms.feeMicros()));

@@ -192,14 +192,14 @@ final class Layer extends Settling {
     void add(HeardLock lock) {
         standing(lock).counts = true;
         if (records.holdsStamp(lock.known())) {
-            stamps.hold(records.account(lock.known().account()), records.stampDay(lock.known()));
+            stamps.hold(records.account(lock.known().account()), lock.known().stampDay());
         }
     }
 
     @Override
     void uncovered(HeardLock lock) {
         if (records.holdsStamp(lock.known())) {
-            stamps.await(records.account(lock.known().account()), records.stampDay(lock.known()));
+            stamps.await(records.account(lock.known().account()), lock.known().stampDay());
         }
     }
 }

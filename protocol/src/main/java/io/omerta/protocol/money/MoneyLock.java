@@ -75,8 +75,18 @@ public record MoneyLock(
     }
 
     /** What the lock costs besides its amount and its stamp. */
-    long feesMicros(MoneyTerms terms) {
+    public long feesMicros(MoneyTerms terms) {
         return terms.feeMicros() * (witnesses.size() + begunHours() * meters.size());
+    }
+
+    /** The day on which its stamp is free again; days are the same for everybody. */
+    long stampDay() {
+        return startSeconds / MoneyTerms.DAY + MoneyTerms.STAMP_DAYS;
+    }
+
+    /** Whether its stamp is not free again yet. */
+    public boolean holdsStamp(long nowSeconds) {
+        return Math.floorDiv(nowSeconds, MoneyTerms.DAY) < stampDay();
     }
 
     long begunHours() {

@@ -58,17 +58,12 @@ final class Records {
                 lock.meters());
     }
 
-    /** The day on which the stamp of a lock is free again; days are the same for everybody. */
-    long stampDay(MoneyLock lock) {
-        return lock.startSeconds() / MoneyTerms.DAY + MoneyTerms.STAMP_DAYS;
-    }
-
     /** What a lock costs now besides its amount. */
     long chargeMicros(MoneyLock lock) {
         return lock.feesMicros(terms) + (holdsStamp(lock) ? terms.stampMicros() : 0);
     }
 
     boolean holdsStamp(MoneyLock lock) {
-        return Math.floorDiv(settledSeconds, MoneyTerms.DAY) < stampDay(lock);
+        return lock.holdsStamp(settledSeconds);
     }
 }

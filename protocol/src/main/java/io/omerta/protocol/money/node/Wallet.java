@@ -9,6 +9,7 @@ import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.money.node.HeldStatements.Shown;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,6 +61,26 @@ public record Wallet(
 
     /** What a peer is believed for, and how much of it is at risk; a liar is believed for nothing. */
     public record Trusted(PeerId peer, long believedMicros, long atRiskMicros, boolean isLiar) {}
+
+    /**
+     * What locks have cost besides their amounts.
+     *
+     * @param feesMicros to their witnesses and meters
+     * @param depositsMicros their stamps, as far as they have not come back yet
+     */
+    public record Charges(long feesMicros, long depositsMicros) {
+        /** @param locks of the peer's own account, as its chain records them */
+        public static Charges of(MoneyNode node, List<Struct> locks) {
+            long fees = 0;
+            long deposits = 0;
+            for (MoneyLock lock :
+                    locks.stream().distinct().map(node.reader()::lock).toList()) {
+                fees += lock.feesMicros(node.terms());
+                deposits += lock.holdsStamp(node.nowSeconds()) ? node.terms().stampMicros() : 0;
+            }
+            return new Charges(fees, deposits);
+        }
+    }
 
     public Wallet {
         deals = List.copyOf(deals);
