@@ -37,6 +37,19 @@ final class FetchedFiles implements Closeable {
         return List.of("tar", "-xf", "-", "--no-same-owner", "--no-same-permissions", "-C", unpacked.toString());
     }
 
+    /** Gives those of some names that have come as links, and leaves them out. */
+    List<String> dropLinks(Collection<String> names) throws IOException {
+        List<String> links = new ArrayList<>();
+        for (Path each : content(unpacked)) {
+            String name = String.valueOf(each.getFileName());
+            if (names.contains(name) && Files.isSymbolicLink(each)) {
+                Files.delete(each);
+                links.add(name);
+            }
+        }
+        return links;
+    }
+
     /**
      * Moves files and folders to their place.
      *

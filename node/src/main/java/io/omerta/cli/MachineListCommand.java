@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.PeerNames;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ final class MachineListCommand implements Callable<Integer> {
             terminal.out().println("no machine is rented");
             return CliExit.HELD.code();
         }
+        PeerNames names = desk.folder().names();
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("id", "state", "image", "name", "provider", "credits/h", "paid", "until"));
         for (JsonNode machine : machines) {
@@ -52,7 +54,7 @@ final class MachineListCommand implements Callable<Integer> {
                     machine.path("state").asText(),
                     machine.path("image").asText(),
                     machine.path("name").asText(),
-                    machine.path("provider").asText().substring(0, 12),
+                    names.text(machine.path("provider").asText()),
                     machine.path("credits_per_hour").asText(),
                     over ? machine.path("credits_paid").asText() : "at its end",
                     over ? "" : until.toString()));

@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.PeerNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -32,6 +33,7 @@ final class MachineOffersCommand implements Callable<Integer> {
         } else if (offers.isEmpty()) {
             terminal.out().println("nobody who can be reached offers machines");
         } else {
+            PeerNames names = desk.folder().names();
             List<List<String>> rows = new ArrayList<>();
             rows.add(List.of(
                     "provider",
@@ -47,7 +49,7 @@ final class MachineOffersCommand implements Callable<Integer> {
                     "boot s"));
             for (JsonNode offer : offers) {
                 rows.add(List.of(
-                        offer.path("provider").asText().substring(0, 12),
+                        names.text(offer.path("provider").asText()),
                         offer.path("credits_per_hour").asText(),
                         offer.path("free").asText(),
                         offer.path("cpus").asText(),

@@ -1,7 +1,10 @@
 package io.omerta.cli;
 
 import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.NodeRefusedException;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,11 +30,19 @@ final class MachineReleaseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Set<String> refusals = new LinkedHashSet<>();
         for (String id : ids) {
-            String whole = desk.ask(DeskClient.command("release").put("id", id))
-                    .path("id")
-                    .asText();
-            terminal.err().println("released " + whole);
+            try {
+                String whole = desk.ask(DeskClient.command("release").put("id", id))
+                        .path("id")
+                        .asText();
+                terminal.err().println("released " + whole);
+            } catch (NodeRefusedException e) {
+                refusals.add(String.valueOf(e.getMessage())); // the others would go on costing money
+            }
+        }
+        if (!refusals.isEmpty()) {
+            throw new NodeRefusedException(String.join("\n", refusals));
         }
         return CliExit.HELD.code();
     }

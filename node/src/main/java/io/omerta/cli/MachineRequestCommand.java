@@ -26,7 +26,7 @@ final class MachineRequestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode rented = desk.ask(wish.command(), terminal.err()::println);
+        JsonNode rented = desk.ask(wish.command(desk.folder().names()), terminal.err()::println);
         if (json) {
             terminal.out().println(rented.toPrettyString());
         } else {

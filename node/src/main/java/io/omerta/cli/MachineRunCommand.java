@@ -36,7 +36,7 @@ final class MachineRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonNode rented = desk.ask(wish.command(), terminal.err()::println);
+        JsonNode rented = desk.ask(wish.command(desk.folder().names()), terminal.err()::println);
         String id = rented.path("id").asText();
         EndHook release = EndHook.add(() -> release(id));
         int exitCode =

@@ -6,6 +6,7 @@ import io.omerta.node.file.FileTrouble;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.Wish;
+import io.omerta.node.service.PeerNames;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +40,8 @@ final class MachineWishOptions {
     @Option(
             names = "--from",
             paramLabel = "PROVIDER",
-            description = "Only from this provider; may be given several times (default: the cheapest).")
+            description =
+                    "Only from this provider, by its id or name; may be given several times (default: the cheapest).")
     private List<String> from = new ArrayList<>();
 
     @Option(
@@ -99,7 +101,7 @@ final class MachineWishOptions {
             description = "Text that it finds at http://10.0.2.2/user-data, where cloud-init looks; up to 64 KiB.")
     private @Nullable Path userData;
 
-    private static String text(Path file) {
+    static String userData(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(Wish.USER_DATA_BYTES_MAX + 1);
             if (bytes.length > Wish.USER_DATA_BYTES_MAX) {
@@ -109,7 +111,9 @@ final class MachineWishOptions {
             return StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
-                    .toString();
+                    .toString()
+                    .replaceFirst("^\\uFEFF", "") // with these two, neither cloud-init nor a shell knows the first line
+                    .replace("\r\n", "\n");
         } catch (CharacterCodingException e) {
             throw new InvalidInputException("--user-data: " + file + " is no text in UTF-8", e);
         } catch (IOException e) {
@@ -117,7 +121,7 @@ final class MachineWishOptions {
         }
     }
 
-    ObjectNode command() {
+    ObjectNode command(PeerNames names) {
         ObjectNode command = DeskClient.command("request")
                 .put("image", image)
                 .put("cpus", cpus)
@@ -126,10 +130,10 @@ final class MachineWishOptions {
                 .put("seconds", seconds())
                 .put("network", network);
         if (userData != null) {
-            command.put("user_data", text(userData));
+            command.put("user_data", userData(userData));
         }
         ArrayNode providers = command.putArray("from");
-        from.forEach(providers::add);
+        from.forEach(provider -> providers.add(names.idOf(provider).orElse(provider)));
         ArrayNode places = command.putArray("allow");
         allow.forEach(places::add);
         if (!priceMax.isEmpty()) {

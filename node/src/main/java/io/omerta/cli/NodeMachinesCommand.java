@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.PeerNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,13 +37,14 @@ final class NodeMachinesCommand implements Callable<Integer> {
             terminal.out().println(answer.toPrettyString());
             return CliExit.HELD.code();
         }
+        PeerNames names = desk.folder().names();
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("session", "state", "consumer", "cpus", "MiB", "for"));
         for (JsonNode machine : answer.path("machines")) {
             rows.add(List.of(
                     machine.path("session").asText().substring(0, 12),
                     machine.path("state").asText(),
-                    machine.path("consumer").asText().substring(0, 12),
+                    names.text(machine.path("consumer").asText()),
                     machine.path("cpus").asText(),
                     "" + (machine.path("memory_bytes").asLong() >> 20),
                     age(machine)));

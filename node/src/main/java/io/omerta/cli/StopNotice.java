@@ -32,7 +32,7 @@ final class StopNotice {
         try {
             for (JsonNode machine : machines(node, "rented_out")) {
                 lines.add("ends machine " + machine.path("session").asText().substring(0, ID_DIGITS) + " of "
-                        + machine.path("consumer").asText().substring(0, ID_DIGITS) + ": "
+                        + node.names().text(machine.path("consumer").asText()) + ": "
                         + machine.path("state").asText() + ", "
                         + (machine.path("memory_bytes").asLong() >> 20) + " MiB, for "
                         + NodeMachinesCommand.age(machine));

@@ -98,7 +98,7 @@ final class SwarmRunCommand implements Callable<Integer> {
                 .put("machines", machines)
                 .put("tries", tries)
                 .put("away", detached);
-        order.set("machine", wish.command());
+        order.set("machine", wish.command(desk.folder().names()));
         if (!sum.isEmpty()) {
             try {
                 order.put("micros_max", Credits.parse(sum));

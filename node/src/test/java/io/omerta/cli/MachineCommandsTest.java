@@ -1,8 +1,11 @@
 package io.omerta.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.cluster.ThisProgram;
 import io.omerta.node.devnet.Devnet;
 import io.omerta.node.host.HostClock;
@@ -10,6 +13,7 @@ import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.PortPipe;
 import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
@@ -20,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MachineCommandsTest {
     private Devnet devnet;
     private NodeFolder consumer;
+    private String provider;
     private String id;
 
     @BeforeAll
@@ -50,8 +56,9 @@ class MachineCommandsTest {
                 null,
                 HostClock.system());
         devnet.awaitConnections();
-        String provider = ShortPeerId.of(devnet.members().get(0).id()).hex();
-        id = output(consumer, "machine", "request", "--memory", "192MiB", "--from", provider)
+        provider = ShortPeerId.of(devnet.members().get(0).id()).hex();
+        output(consumer, "node", "name", provider + "=anna");
+        id = output(consumer, "machine", "request", "--memory", "192MiB", "--from", "anna")
                 .strip();
     }
 
@@ -63,11 +70,73 @@ class MachineCommandsTest {
     }
 
     private static String output(NodeFolder node, String... words) {
+        return said(0, node, words).out();
+    }
+
+    private static Transcript said(int exitCode, NodeFolder node, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--data", node.root().toString()));
         Transcript transcript = Transcript.ofFiles();
-        assertEquals(0, Omerta.run(transcript.terminal(), all.toArray(String[]::new)), transcript::err);
-        return transcript.out();
+        assertEquals(exitCode, Omerta.run(transcript.terminal(), all.toArray(String[]::new)), transcript::err);
+        return transcript;
+    }
+
+    @Test
+    void aLinkThatIsNamedBringsWhatItLeadsToInBothDirections(@TempDir Path here) throws IOException {
+        Path real = Files.createDirectory(here.resolve("real"));
+        Path data = Files.writeString(here.resolve("data"), "data");
+        Files.createSymbolicLink(real.resolve("inner"), Path.of("../file"));
+        Files.createSymbolicLink(here.resolve("folder"), real);
+        Files.createSymbolicLink(here.resolve("file"), data);
+        output(consumer, "machine", "copy", here + "/folder", here + "/file", id + ":~/linked");
+
+        output(consumer, "machine", "copy", id + ":/root/linked/.", here + "/all");
+        output(consumer, "machine", "copy", id + ":linked/folder/inner", here + "/one");
+
+        assertEquals("data", Files.readString(here.resolve("all/file")));
+        assertFalse(Files.isSymbolicLink(here.resolve("all/file")) || Files.isSymbolicLink(here.resolve("all/folder")));
+        assertEquals(Path.of("../file"), Files.readSymbolicLink(here.resolve("all/folder/inner")));
+        assertEquals("data", Files.readString(here.resolve("one/inner")));
+    }
+
+    @Test
+    void twoFilesOfOneNameDoNotReplaceEachOther(@TempDir Path here) throws IOException {
+        Path one = Files.writeString(Files.createDirectory(here.resolve("one")).resolve("x"), "1");
+        Path two = Files.writeString(Files.createDirectory(here.resolve("two")).resolve("x"), "2");
+
+        assertTrue(said(3, consumer, "machine", "copy", "" + one, "" + two, id + ":")
+                .err()
+                .contains("have one name"));
+        assertTrue(said(3, consumer, "machine", "copy", id + ":a/x", id + ":b/x", "" + here)
+                .err()
+                .contains("have one name"));
+    }
+
+    @Test
+    void aWrongIdDoesNotKeepTheOthersFromBeingReleased() {
+        String said = said(3, consumer, "machine", "release", "yy", "zz").err();
+
+        assertTrue(said.contains("\"yy\"") && said.contains("\"zz\""), said);
+    }
+
+    @Test
+    void aProviderIsShownAsOtherCommandsShowAndTakeIt() {
+        assertTrue(output(consumer, "machine", "offers").contains(provider + " anna"));
+        assertTrue(output(consumer, "machine", "list").contains(provider + " anna"));
+    }
+
+    @Test
+    void theWalletAccountsForAllThatTheConsumerBeganWith() throws IOException {
+        JsonNode wallet = new JsonMapper().readTree(output(consumer, "node", "wallet", "--json"));
+
+        assertEquals("0.01", wallet.path("deposit_credits").asText());
+        assertEquals(
+                1_000 * Credits.MICROS,
+                Stream.of("free", "locked", "deposit", "spent", "fees_paid")
+                        .mapToLong(part ->
+                                Credits.parse(wallet.path(part + "_credits").asText()))
+                        .sum(),
+                wallet::toString);
     }
 
     @Test

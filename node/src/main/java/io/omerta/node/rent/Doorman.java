@@ -1,5 +1,6 @@
 package io.omerta.node.rent;
 
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.link.LinkListener;
 import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.peer.Frame;
@@ -56,7 +57,7 @@ class Doorman implements LinkListener {
         if (refusal.isEmpty()) {
             next.received(from, message);
         } else {
-            log.accept("a lock of " + from.toHex().substring(0, 8) + " is refused: " + refusal);
+            log.accept("a lock of " + ShortPeerId.of(from).hex() + " is refused: " + refusal);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.omerta.node.rent;
 
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Image;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.session.SessionId;
@@ -137,7 +138,7 @@ public final class RentingSteps {
     }
 
     private static String name(Offer offer) {
-        return offer.provider().toHex().substring(0, 8);
+        return ShortPeerId.of(offer.provider()).hex();
     }
 
     private static ByteString salt() {

@@ -75,9 +75,18 @@ public record NodeFolder(Path root) {
         return new NetworkKeys(networkKey());
     }
 
-    /** What the owner calls the peers. */
-    Path names() {
-        return root.resolve("names");
+    /**
+     * What the owner calls the peers, as it is written now.
+     *
+     * @throws NodeRefusedException if that cannot be read
+     */
+    public PeerNames names() {
+        Path file = root.resolve("names");
+        try {
+            return new PeerNames(file);
+        } catch (IOException e) {
+            throw new NodeRefusedException(file + ": cannot be read: " + FileTrouble.reason(e), e);
+        }
     }
 
     Path peers() {

@@ -6,12 +6,14 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What the owner of a node calls its peers: a file with a short id and a name in each line. For use by several threads. */
-final class PeerNames {
+public final class PeerNames {
     private static final String FORM = "[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,39}";
 
     private final Path file;
@@ -37,6 +39,19 @@ final class PeerNames {
     /** The short id of a peer, and its name if it has one. */
     String text(PeerId peer) {
         return (ShortPeerId.of(peer).hex() + " " + of(peer)).strip();
+    }
+
+    /** The same for a key, as commands have it in their answers. */
+    public String text(String keyHex) {
+        return text(PeerId.of(HexFormat.of().parseHex(keyHex)));
+    }
+
+    /** The short id of the peer that has a name. */
+    public synchronized Optional<String> idOf(String name) {
+        return names.entrySet().stream()
+                .filter(each -> each.getValue().equals(name))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     /**

@@ -87,7 +87,7 @@ public final class RunningNode implements AutoCloseable {
         this.start = start;
         this.config = start.config();
         this.log = start.log();
-        this.names = new PeerNames(start.folder().names());
+        this.names = start.folder().names();
         this.neighbours = new Neighbours(names, log, this::meetTwin);
         try {
             NodeFolder folder = start.folder();

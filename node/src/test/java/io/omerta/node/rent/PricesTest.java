@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.swarm.Fleet;
@@ -146,7 +147,9 @@ class PricesTest {
         PeerId dearer = offers(2, 2 * Credits.MICROS, 1);
         takesReservations = true;
 
-        assertTrue(refusal(ANY).endsWith("ask again, and the other providers are tried before 01000000"));
+        assertTrue(refusal(ANY)
+                .endsWith("ask again, and the other providers are tried before "
+                        + ShortPeerId.of(cheapest).hex()));
         refusal(ANY);
         assertFalse(refusal(ANY.from(cheapest)).contains("ask again"));
         refusal(ANY);
