@@ -106,10 +106,8 @@ final class MachineCopyCommand implements Callable<Integer> {
         return Source.of(Path.of(path));
     }
 
-    /** Commands begin in the home folder of a machine, and no shell sees the path unquoted. */
     private static Path remote(Matcher place) {
-        String path = place.group(2).replaceFirst("^~(?=/|$)", ".");
-        return Path.of(path.isEmpty() ? "." : path);
+        return Path.of(RentedMachines.fromHome(place.group(2)));
     }
 
     /** A link that is named stands for what it leads to; links within folders stay links. */

@@ -154,7 +154,7 @@ final class MachineImageCommand implements Callable<Integer> {
         @Option(
                 names = "--root",
                 paramLabel = "PATH",
-                description = "A folder with a Linux system, such as debootstrap and \"docker export\" give, or a disk,"
+                description = "A folder with a Linux system, such as debootstrap makes, or a disk,"
                         + " which it finds as /dev/vda, read-only.")
         private @Nullable Path root;
 
@@ -220,7 +220,13 @@ final class MachineImageCommand implements Callable<Integer> {
             parts.add(part(store, Image.Role.KERNEL, kernel));
             parts.add(part(store, Image.Role.INITRAMFS, initramfs));
             if (root != null) {
-                parts.add(Files.isDirectory(root) ? packed(store, root) : store.add(Image.Role.ROOT, root));
+                Image.Part disk = Files.isDirectory(root) ? packed(store, root) : store.add(Image.Role.ROOT, root);
+                if (initramfs == null && !RootDisk.isPacked(store.file(disk))) {
+                    terminal.err()
+                            .println(root + " is no SquashFS: machines run the small image, and find the file as"
+                                    + " /dev/vda. For a system that is in it, unpack it and give --root the folder");
+                }
+                parts.add(disk);
             } else if (oci != null) {
                 parts.add(packed(store, oci));
             }

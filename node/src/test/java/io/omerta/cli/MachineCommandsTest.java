@@ -1,5 +1,6 @@
 package io.omerta.cli;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +16,7 @@ import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.PortPipe;
+import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -97,6 +99,16 @@ class MachineCommandsTest {
         assertFalse(Files.isSymbolicLink(here.resolve("all/file")) || Files.isSymbolicLink(here.resolve("all/folder")));
         assertEquals(Path.of("../file"), Files.readSymbolicLink(here.resolve("all/folder/inner")));
         assertEquals("data", Files.readString(here.resolve("one/inner")));
+    }
+
+    @Test
+    void aProgramFindsTheHomeFolderByItsTilde() throws IOException {
+        try (RentedMachines machines = new RentedMachines(consumer.machineSocket())) {
+            machines.write(id, "~/notes/one", new byte[] {1});
+            assertArrayEquals(new byte[] {1}, machines.read(id, "/root/notes/one", 1));
+            machines.write(id, "/root/notes/two", new byte[] {2});
+            assertArrayEquals(new byte[] {2}, machines.read(id, "~/notes/two", 1));
+        }
     }
 
     @Test

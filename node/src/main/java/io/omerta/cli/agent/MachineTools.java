@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -34,8 +33,8 @@ public final class MachineTools {
     private static final int MINUTES_MAX = 1_440;
     private static final int PORT_MAX = 65_535;
 
-    /** Exit codes of a command that had no more time, by GNU's program and by BusyBox's. */
-    private static final Set<Integer> ENDED_BY_TIMEOUT = Set.of(124, 143);
+    /** Exit code of a command that had no more time, and was ended by the signal that none can ignore. */
+    private static final int KILLED = 137;
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -239,12 +238,12 @@ public final class MachineTools {
     private String run(ToolArguments arguments) throws IOException {
         long seconds = arguments.number("seconds", 600);
         // What follows keeps a shell there that can tell of the command's end.
-        String line = "timeout " + seconds + " sh -c " + RentedMachines.quoted(arguments.text("command")) + "; exit $?";
+        String line = "timeout -s KILL " + seconds + " sh -c " + RentedMachines.quoted(arguments.text("command"))
+                + "; exit $?";
         long began = System.nanoTime();
         RentedMachines.Result result = machines.run(
                 running(arguments), line, arguments.text("input").getBytes(StandardCharsets.UTF_8), OUTPUT_BYTES_MAX);
-        boolean tooLong =
-                ENDED_BY_TIMEOUT.contains(result.exitCode()) && System.nanoTime() - began >= seconds * 1_000_000_000;
+        boolean tooLong = result.exitCode() == KILLED && System.nanoTime() - began >= seconds * 1_000_000_000;
         return JSON.createObjectNode()
                 .put("exit_code", result.exitCode())
                 .put("took_too_long", tooLong)

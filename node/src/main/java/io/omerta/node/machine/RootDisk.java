@@ -3,6 +3,7 @@ package io.omerta.node.machine;
 import io.omerta.node.file.FileTrouble;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Packs the files of a Linux system, as they lie in a folder or in a container's image, into a disk that a machine starts from. */
 public final class RootDisk {
     private static final int ROOT = 0;
+
+    /** With which SquashFS begins. */
+    private static final String MARK = "hsqs";
 
     /** What a running system has there is its own. */
     private static final List<String> EMPTIED = List.of("proc/*", "sys/*", "dev/*", "run/*", "tmp/*");
@@ -30,8 +34,15 @@ public final class RootDisk {
             throw new IOException(folder + " is no root of a Linux system: it has no bin/sh");
         }
 
+        // Of a link to the folder, the link alone would be packed.
         List<String> command = new ArrayList<>(List.of(
-                "mksquashfs", folder.toString(), to.toString(), "-noappend", "-no-progress", "-mkfs-time", "0"));
+                "mksquashfs",
+                folder.toRealPath().toString(),
+                to.toString(),
+                "-noappend",
+                "-no-progress",
+                "-mkfs-time",
+                "0"));
         if (!Files.getAttribute(folder, "unix:uid").equals(ROOT)) {
             command.add("-all-root"); // whoever has unpacked it could not give files to others
         }
@@ -55,6 +66,13 @@ public final class RootDisk {
         command.addAll(
                 List.of("-mkfs-time", "0", "-root-time", "0", "-root-mode", "755", "-root-uid", "0", "-root-gid", "0"));
         run(file, command, archive);
+    }
+
+    /** Whether a file is a disk of the kind that is packed here, from which alone the small image starts a system. */
+    public static boolean isPacked(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(MARK.length()), StandardCharsets.ISO_8859_1).equals(MARK);
+        }
     }
 
     private static void run(Path source, List<String> command, @Nullable ContainerArchive input) throws IOException {

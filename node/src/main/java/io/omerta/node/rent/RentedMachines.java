@@ -134,7 +134,7 @@ public final class RentedMachines implements AutoCloseable {
     public byte[] read(String id, String path, int bytesMax) throws IOException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         Kept err = new Kept(1_000);
-        int exitCode = shell(id).run("cat -- " + quoted(path), InputStream.nullInputStream(), err, output -> {
+        int exitCode = shell(id).run("cat -- " + quoted(fromHome(path)), InputStream.nullInputStream(), err, output -> {
             content.write(output.readNBytes(bytesMax));
             if (output.read() >= 0) {
                 throw new RentException(path + " has more than " + bytesMax + " bytes");
@@ -147,7 +147,7 @@ public final class RentedMachines implements AutoCloseable {
     /** Writes a file of a machine, and makes the folders that it is in. */
     public void write(String id, String path, byte[] content) throws IOException {
         Kept err = new Kept(1_000);
-        String file = quoted(path);
+        String file = quoted(fromHome(path));
         int exitCode = run(
                 id,
                 "mkdir -p \"$(dirname -- " + file + ")\" && cat >" + file,
@@ -161,6 +161,11 @@ public final class RentedMachines implements AutoCloseable {
         if (exitCode != 0) {
             throw new RentException(path + ": " + err.text().strip());
         }
+    }
+
+    /** A path that means the same in quotes, where "~" would be a name: commands begin in the home folder. */
+    public static String fromHome(String path) {
+        return path.replaceFirst("^~(?=/|$)|^$", ".");
     }
 
     /** One word for a machine's shell, whatever is in it. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +35,17 @@ class RootDiskTest {
         RootDisk.pack(system, folder.resolve("three"));
         assertArrayEquals(Files.readAllBytes(folder.resolve("two")), Files.readAllBytes(folder.resolve("three")));
         assertEquals(Files.size(folder.resolve("one")), Files.size(folder.resolve("two")));
+    }
+
+    @Test
+    void aLinkToASystemGivesTheDiskOfThatSystem() throws IOException {
+        Guests.program("mksquashfs", "-version", "squashfs-tools");
+        Path system = system();
+        RootDisk.pack(system, folder.resolve("one"));
+        RootDisk.pack(Files.createSymbolicLink(folder.resolve("current"), system), folder.resolve("two"));
+        assertArrayEquals(Files.readAllBytes(folder.resolve("one")), Files.readAllBytes(folder.resolve("two")));
+        assertTrue(RootDisk.isPacked(folder.resolve("one")));
+        assertFalse(RootDisk.isPacked(system.resolve("bin/sh")));
     }
 
     @Test
