@@ -30,6 +30,7 @@ final class ChildProgram implements ScenarioTools.Program {
         words.addAll(1, confinement.options());
         words.addAll(arguments);
         Process process = new ProcessBuilder(words).start();
+        EndHook end = EndHook.add(process.toHandle()::destroy); // nobody else would keep it to its time
         try {
             process.getOutputStream().close();
             CompletableFuture<String> results =
@@ -48,6 +49,7 @@ final class ChildProgram implements ScenarioTools.Program {
             return new ScenarioTools.Output(process.exitValue(), results.join(), notes.join(), tookTooLong);
         } finally {
             process.destroyForcibly();
+            end.remove();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.ServerParameters;
@@ -16,15 +17,19 @@ import io.modelcontextprotocol.spec.McpSchema.TextContent;
 import io.modelcontextprotocol.spec.McpSchema.Tool;
 import io.omerta.cli.cluster.ThisProgram;
 import java.io.IOException;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,13 +49,7 @@ class McpCommandTest {
 
     @BeforeAll
     static void connect() throws IOException {
-        List<String> words = new ArrayList<>(ThisProgram.words(Omerta.class.getName()));
-        words.addAll(List.of(
-                "mcp",
-                "--data",
-                folder.resolve("node").toString(),
-                "--out",
-                results().toString()));
+        List<String> words = server();
         words.addAll(List.of(
                 "--scenarios", Files.createDirectory(folder.resolve("open")).toString()));
         Files.createDirectory(folder.resolve("node"));
@@ -66,8 +65,10 @@ class McpCommandTest {
         var unused = client.initialize();
     }
 
-    private static Path results() {
-        return folder.resolve("results");
+    private static List<String> server() {
+        List<String> words = new ArrayList<>(ThisProgram.words(Omerta.class.getName()));
+        words.addAll(List.of("mcp", "--data", folder + "/node", "--out", folder + "/results"));
+        return words;
     }
 
     @AfterAll
@@ -184,6 +185,33 @@ class McpCommandTest {
                     """
                             .formatted(server.getLocalPort());
             assertRefused("asks no language model", call("scenario_run", Map.of("text", scenario, "minutes", 1)));
+        }
+    }
+
+    @Test
+    void aRunEndsWithTheServer() throws Exception {
+        Process server = new ProcessBuilder(server())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        Optional<ProcessHandle> run = Optional.empty();
+        try (Writer asking = server.outputWriter(StandardCharsets.UTF_8)) {
+            asking.append(
+                            """
+                    {"jsonrpc": "2.0", "id": 1, "method": "initialize", "params": {"protocolVersion": "2025-03-26"}}
+                    {"jsonrpc": "2.0", "method": "notifications/initialized"}
+                    {"jsonrpc": "2.0", "id": 2, "method": "tools/call", "params": {"name": "scenario_run", "arguments": {"text": %s}}}
+                    """
+                                    .formatted(new TextNode(SmallScenario.LONG)))
+                    .flush();
+            for (long until = System.nanoTime() + PATIENCE.toNanos(); run.isEmpty(); Thread.sleep(200)) {
+                assertTrue(server.isAlive() && System.nanoTime() - until < 0, "no run has begun");
+                run = server.children().findFirst();
+            }
+        }
+        try {
+            assertFalse(run.get().onExit().get(1, TimeUnit.MINUTES).isAlive());
+        } finally {
+            run.get().destroyForcibly();
         }
     }
 
