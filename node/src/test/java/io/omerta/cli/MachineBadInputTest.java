@@ -224,7 +224,8 @@ class MachineBadInputTest {
         offer(OFFER.replace("price: 2", "price: 900"));
         try {
             assertRefused(
-                    "machine request --image junk --time 2h", "nothing came of it: the account cannot spend so much");
+                    "machine request --image junk --time 2h",
+                    "nothing came of it: the account cannot spend so much\\. .*ask for less time.*");
         } finally {
             offer(OFFER);
         }

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Rentals implements ComputePort, SessionBook.Listener, AutoCloseable {
     private static final String PROVIDER = "Provider";
+    private static final long CLOSING_SECONDS = 3;
 
     /**
      * How a version of the transaction speaks of machines.
@@ -84,6 +87,10 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
     private final MachineKeeper keeper;
     private final BiPredicate<Hash, PeerId> connected;
     private final Map<Hash, Place> places = new ConcurrentHashMap<>();
+
+    /** The closings for which a node waits that stops. */
+    private final Map<Hash, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
+
     private volatile @Nullable Consumer<SessionCommand> peer;
 
     /**
@@ -114,6 +121,12 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
 
     @Override
     public void moved(SessionKey session, Configuration machine) {
+        CompletableFuture<Void> closing = awaited.get(session.session());
+        if (closing != null
+                && session.transaction().equals(ShippedTransactions.CLOSING.id())
+                && machine.state().name().equals("CLOSED")) {
+            closing.complete(null);
+        }
         for (Form form : FORMS) {
             if (session.transaction().equals(form.transaction())
                     && session.role().equals(PROVIDER)) {
@@ -195,17 +208,27 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
         return new SessionCommand.Trigger(provider, trigger, List.of(arguments));
     }
 
-    /** This node is about to stop: everybody is shown what its consumers have signed, in case it does not come back in time. */
+    /**
+     * This node is about to stop. Everybody is shown what its consumers have signed, in case it does not come back in time. Then
+     * their sessions end, or they would wait for their machines for ten minutes; those who answer at once get their closings.
+     */
     public void rest() {
         Consumer<SessionCommand> commands = peer;
-        if (commands != null) {
-            places.forEach((session, place) -> {
-                if (place.form().transaction().equals(ShippedTransactions.METERING.id())) {
-                    commands.accept(new SessionCommand.Trigger(
-                            new SessionKey(ShippedTransactions.CLOSING.id(), session, PROVIDER), "rest", List.of()));
-                }
-            });
+        if (commands == null) {
+            return;
         }
+        List<CompletableFuture<Void>> closings = new ArrayList<>();
+        places.forEach((session, place) -> {
+            if (place.form().transaction().equals(ShippedTransactions.METERING.id())) {
+                closings.add(awaited.computeIfAbsent(session, unknown -> new CompletableFuture<>()));
+                commands.accept(new SessionCommand.Trigger(
+                        new SessionKey(ShippedTransactions.CLOSING.id(), session, PROVIDER), "rest", List.of()));
+                commands.accept(ending(session, place.form(), "PROVIDER_LEAVES"));
+            }
+        });
+        CompletableFuture.allOf(closings.toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, CLOSING_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     /** Ends a session whose time is over. */

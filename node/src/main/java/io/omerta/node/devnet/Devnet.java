@@ -225,6 +225,11 @@ public final class Devnet implements AutoCloseable {
         return folder.replay(folder.recording(), NodeConfig.read(folder.config()), null);
     }
 
+    /** Stops one node, as its owner would. */
+    public void stop(int node) {
+        running.get(node).close();
+    }
+
     /** Stops all nodes; not less thoroughly if the thread was interrupted. */
     @Override
     public void close() {

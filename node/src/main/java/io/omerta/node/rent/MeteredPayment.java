@@ -173,11 +173,18 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         Configuration lock = machine(LOCK, session);
         if (lock != null && lock.state().terminal()) {
             String why = lock.variable("reason") instanceof Text text ? text.text() : "";
-            return new Standing(Stage.OVER, why.isEmpty() ? "nothing came of the lock" : why, 0);
+            return new Standing(Stage.OVER, why.isEmpty() ? "nothing came of the lock" : explained(why), 0);
         }
         return refused.contains(session)
                 ? new Standing(Stage.OVER, "the node has too much to do to take a command; try again in a moment", 0)
                 : new Standing(Stage.LOCKING, "", 0);
+    }
+
+    private static String explained(String reason) {
+        return reason.equals("the account cannot spend so much")
+                ? reason + ". A machine sets the price of all its time aside, and what it does not use is free an hour"
+                        + " after its end: ask for less time, or see what is free, with \"omerta node wallet\""
+                : reason;
     }
 
     @Override

@@ -212,9 +212,10 @@ final class NodeAdmin implements AdminSocket.Handler {
                 .put(
                         "next",
                         keys.areChanging()
-                                ? "give those who are to stay an invite, for \"omerta node rekey INVITE\"; when all have it:"
+                                ? "give those who are to stay an invite, for \"omerta node rekey INVITE\"; when all have it, each:"
                                         + " \"omerta node rekey done\""
-                                : "who has only the former key is left out within three minutes");
+                                : "do this on every member: who has only the former key is left out within three minutes of"
+                                        + " the last one");
     }
 
     private ObjectNode sessions(String session) {

@@ -20,8 +20,8 @@ public final class WalletText {
 
     /** How much it is, with its sign. A gift is all of its lock, also before its receiver has claimed it. */
     public static String credits(Wallet.Deal deal, long claimedMicros) {
-        return (deal.isIncome() ? "+" : "-")
-                + Amount.text(isUntaken(deal) ? deal.lock().amountMicros() : claimedMicros);
+        long micros = isUntaken(deal) ? deal.lock().amountMicros() : claimedMicros;
+        return micros == 0 ? "0" : (deal.isIncome() ? "+" : "-") + Amount.text(micros);
     }
 
     private static boolean isGift(Wallet.Deal deal) {

@@ -57,20 +57,45 @@ class ProcessProviderTest {
         }
     }
 
-    private static Payment.Standing lock(Devnet devnet, int consumer) throws InterruptedException {
-        Member member = devnet.members().get(consumer);
-        Payment payment = new MeteredPayment(member.peer(), peer -> true);
-        ByteString salt = ByteString.of(bytes(consumer));
-        Hash session = SessionId.of(member.id(), salt, new Sha256Hasher());
-        payment.begin(new Payment.Purchase(
-                session, salt, devnet.members().get(0).id(), Credits.MICROS, Credits.MICROS, false));
-        for (int waited = 0; ; waited++) {
-            Payment.Standing standing = payment.standing(session);
-            if (standing.stage() == Payment.Stage.RUNNING || standing.stage() == Payment.Stage.OVER) {
-                return standing;
+    /** A session of a member with the first one. */
+    private record Session(Payment payment, Hash id) {
+        static Session begin(Devnet devnet, int consumer) {
+            Member member = devnet.members().get(consumer);
+            Payment payment = new MeteredPayment(member.peer(), peer -> true);
+            ByteString salt = ByteString.of(bytes(consumer));
+            Hash id = SessionId.of(member.id(), salt, new Sha256Hasher());
+            payment.begin(new Payment.Purchase(
+                    id, salt, devnet.members().get(0).id(), Credits.MICROS, 2 * Credits.MICROS, false));
+            return new Session(payment, id);
+        }
+
+        /** How it stands when it has come to a stage, or past it. */
+        Payment.Standing at(Payment.Stage stage) throws InterruptedException {
+            for (int waited = 0; ; waited++) {
+                Payment.Standing standing = payment.standing(id);
+                if (standing.stage().compareTo(stage) >= 0) {
+                    return standing;
+                }
+                assertTrue(waited < 6_000, standing::toString);
+                Thread.sleep(10);
             }
-            assertTrue(waited < 6_000, standing::toString);
-            Thread.sleep(10);
+        }
+    }
+
+    @Test
+    void aProviderThatStopsTellsItsConsumers() throws Exception {
+        try (Devnet devnet = Devnet.found(folder, Devnet.NODES_MIN)) {
+            devnet.start(System.err, null, HostClock.system());
+            devnet.awaitConnections();
+            Session session = Session.begin(devnet, 1);
+            assertEquals(
+                    Payment.Stage.RUNNING, session.at(Payment.Stage.RUNNING).stage());
+
+            devnet.stop(0);
+
+            assertEquals(
+                    "the provider has ended the session",
+                    session.at(Payment.Stage.SETTLING).problem());
         }
     }
 
@@ -83,10 +108,12 @@ class ProcessProviderTest {
                     Files.readString(config).replaceFirst("machines: .*", "machines: {kind: process, count: 1}"));
             devnet.start(System.err, null, HostClock.system());
             devnet.awaitConnections();
-            assertEquals(Payment.Stage.RUNNING, lock(devnet, 1).stage());
+            assertEquals(
+                    Payment.Stage.RUNNING,
+                    Session.begin(devnet, 1).at(Payment.Stage.RUNNING).stage());
             assertEquals(
                     new Payment.Standing(Payment.Stage.OVER, "the provider does not serve, or not at this price", 0),
-                    lock(devnet, 2));
+                    Session.begin(devnet, 2).at(Payment.Stage.OVER));
         }
     }
 
