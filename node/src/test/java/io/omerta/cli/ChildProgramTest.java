@@ -15,7 +15,13 @@ class ChildProgramTest {
         Path scenario = SmallScenario.write(folder, "small.yaml", SmallScenario.GOSSIP);
         ScenarioTools.Output output = new ChildProgram(new Confinement(List.of(), folder))
                 .run(
-                        List.of("run", "--out=" + folder, "--replications=100000", "--threads=1", scenario.toString()),
+                        List.of(
+                                "run",
+                                "--out=" + folder,
+                                "--replications=100000",
+                                "--threads=1",
+                                "--set=network.nodes=400",
+                                scenario.toString()),
                         15,
                         line -> {});
         assertTrue(output.tookTooLong());
