@@ -14,6 +14,8 @@ import picocli.CommandLine.Spec;
         description = "Run a command on a machine, with this one's input and output. The exit code is the command's.",
         sortOptions = false)
 final class MachineExecCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
     @Spec
     private CommandSpec spec;
 
@@ -30,8 +32,12 @@ final class MachineExecCommand implements Callable<Integer> {
             description = "After --; one word is a line for the shell.")
     private List<String> command = List.of();
 
+    MachineExecCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
     @Override
     public Integer call() throws InterruptedException {
-        return MachineSsh.run(MachineSsh.to(desk, id).command(false, List.of(RemoteCommand.line(spec, command))));
+        return MachineSsh.to(desk, id).run(false, List.of(RemoteCommand.line(spec, command)), terminal.err()::println);
     }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 /** Opens a port of this computer that leads to a machine. */
 @Command(
         name = "forward",
-        description = "Let a port of this computer lead to one of a machine, as long as the machine lives.",
+        description = "Let a port of this computer lead to one of a machine, until the machine ends or the node stops.",
         sortOptions = false)
 final class MachineForwardCommand implements Callable<Integer> {
     private final Terminal terminal;

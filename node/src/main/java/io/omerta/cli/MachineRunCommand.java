@@ -40,7 +40,7 @@ final class MachineRunCommand implements Callable<Integer> {
         String id = rented.path("id").asText();
         EndHook release = EndHook.add(() -> release(id));
         int exitCode =
-                MachineSsh.run(MachineSsh.to(desk, id).command(false, List.of(RemoteCommand.line(spec, command))));
+                MachineSsh.to(desk, id).run(false, List.of(RemoteCommand.line(spec, command)), terminal.err()::println);
         release.remove();
         release(id);
         return exitCode;

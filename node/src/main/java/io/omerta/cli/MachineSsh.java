@@ -3,6 +3,7 @@ package io.omerta.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.PortPipe;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.service.NodeRefusedException;
 import java.io.File;
@@ -10,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Speaks with a machine by the system's {@code ssh}, which goes through the node's own socket: no port is open that other users
@@ -17,6 +20,12 @@ import java.util.List;
  * machines' memory anyway.
  */
 record MachineSsh(Path socket, String id, String key) {
+    /** The exit code of {@code ssh} when its connection fails. */
+    private static final int BROKEN = 255;
+
+    /** The end of a session may be heard of a moment after that of its connections. */
+    private static final long NEWS_MILLIS = 500;
+
     static MachineSsh to(MachineDeskOptions desk, String id) {
         JsonNode found = desk.ask(DeskClient.command("find").put("id", id));
         return new MachineSsh(
@@ -75,14 +84,44 @@ record MachineSsh(Path socket, String id, String key) {
         return String.join(File.pathSeparator, parts);
     }
 
-    /** Runs a program with this one's input and output; gives its exit code. */
-    static int run(List<String> command) throws InterruptedException {
+    /**
+     * Runs {@code ssh} with this program's input and output; gives its exit code.
+     *
+     * @param say is told why the machine has ended, if that has broken the connection
+     */
+    int run(boolean terminal, List<String> remote, Consumer<String> say) throws InterruptedException {
+        int exitCode;
         try {
-            return new ProcessBuilder(command).inheritIO().start().waitFor();
+            exitCode = new ProcessBuilder(command(terminal, remote))
+                    .inheritIO()
+                    .start()
+                    .waitFor();
         } catch (IOException e) {
             throw new NodeRefusedException(
-                    command.get(0) + " is not there; on Debian and Ubuntu \"apt-get install openssh-client\" brings it",
-                    e);
+                    "ssh is not there; on Debian and Ubuntu \"apt-get install openssh-client\" brings it", e);
         }
+        if (exitCode == BROKEN) {
+            Thread.sleep(NEWS_MILLIS);
+            try {
+                ending(DeskClient.ask(socket, DeskClient.command("list")).path("machines"), id)
+                        .ifPresent(say);
+            } catch (IOException | RentException e) {
+                say.accept("the node has stopped, through which the machine is reached");
+            }
+        }
+        return exitCode;
+    }
+
+    /** Why one of the machines of a list does not run any more; nothing if it does. */
+    static Optional<String> ending(JsonNode machines, String id) {
+        for (JsonNode machine : machines) {
+            if (machine.path("id").asText().equals(id)
+                    && !machine.path("state").asText().equals("running")) {
+                String problem = DeskClient.printable(machine.path("problem").asText());
+                return Optional.of("the machine " + id + " is gone: "
+                        + (problem.isEmpty() ? "its --time is over, or it was released" : problem));
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -9,14 +9,20 @@ import picocli.CommandLine.Parameters;
 /** Opens a shell on a machine. */
 @Command(name = "ssh", description = "Open a shell on a machine.", sortOptions = false)
 final class MachineSshCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
     @Mixin
     private MachineDeskOptions desk;
 
     @Parameters(paramLabel = "ID", description = "Beginning of the machine's id.")
     private String id = "";
 
+    MachineSshCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
     @Override
     public Integer call() throws InterruptedException {
-        return MachineSsh.run(MachineSsh.to(desk, id).command(true, List.of()));
+        return MachineSsh.to(desk, id).run(true, List.of(), terminal.err()::println);
     }
 }

@@ -230,7 +230,9 @@ public final class Job implements AutoCloseable {
             spent += renting.stream().mapToLong(Fleet.Place::micros).sum();
             waitingFor = places.isEmpty()
                     ? "nobody who can be reached offers machines that suit"
-                    : "all machines that suit are taken";
+                    : places.stream().anyMatch(place -> place.free() > 0 && isResting(place.provider()))
+                            ? "a provider whose machine was lost is asked again in a while"
+                            : "all machines that suit are taken";
             for (; begun < wanted; begun++) {
                 Fleet.Place place = best(places, order.microsMax() - spent);
                 if (place == null) {
@@ -251,19 +253,20 @@ public final class Job implements AutoCloseable {
     }
 
     private Fleet.@Nullable Place best(List<Fleet.Place> places, long microsMax) {
-        long now = System.nanoTime();
         return places.stream()
                 .filter(place -> place.micros() <= microsMax)
                 .filter(place -> place.free() > count(renting, place.provider()))
-                .filter(place -> {
-                    Failing rests = failing.get(place.provider());
-                    return rests == null || rests.until - now < 0;
-                })
+                .filter(place -> !isResting(place.provider()))
                 .min(Comparator.comparingLong(place -> count(renting, place.provider())
                         + machines.values().stream()
                                 .filter(machine -> machine.provider().equals(place.provider()))
                                 .count()))
                 .orElse(null);
+    }
+
+    private boolean isResting(PeerId provider) {
+        Failing rests = failing.get(provider);
+        return rests != null && rests.until - System.nanoTime() >= 0;
     }
 
     private long tick() {
