@@ -254,8 +254,7 @@ public final class MachineTools {
     }
 
     private String read(ToolArguments arguments) throws IOException {
-        byte[] content = machines.read(running(arguments), arguments.text("path"), FILE_BYTES_MAX);
-        return content(content);
+        return content(machines.read(running(arguments), arguments.text("path"), FILE_BYTES_MAX));
     }
 
     /** As machine_write_file takes it. Base64 is text too, so the answer has to say which it is. */

@@ -217,16 +217,15 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
         if (commands == null) {
             return;
         }
-        List<CompletableFuture<Void>> closings = new ArrayList<>();
         places.forEach((session, place) -> {
             if (place.form().transaction().equals(ShippedTransactions.METERING.id())) {
-                closings.add(awaited.computeIfAbsent(session, unknown -> new CompletableFuture<>()));
+                awaited.putIfAbsent(session, new CompletableFuture<>());
                 commands.accept(new SessionCommand.Trigger(
                         new SessionKey(ShippedTransactions.CLOSING.id(), session, PROVIDER), "rest", List.of()));
                 commands.accept(ending(session, place.form(), "PROVIDER_LEAVES"));
             }
         });
-        CompletableFuture.allOf(closings.toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(awaited.values().toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, CLOSING_SECONDS, TimeUnit.SECONDS)
                 .join();
     }

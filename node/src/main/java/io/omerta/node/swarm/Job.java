@@ -228,11 +228,7 @@ public final class Job implements AutoCloseable {
         int begun = 0;
         synchronized (this) {
             spent += renting.stream().mapToLong(Fleet.Place::micros).sum();
-            waitingFor = places.isEmpty()
-                    ? "nobody who can be reached offers machines that suit"
-                    : places.stream().anyMatch(place -> place.free() > 0 && isResting(place.provider()))
-                            ? "a provider whose machine was lost is asked again in a while"
-                            : "all machines that suit are taken";
+            waitingFor = whyNone(places);
             for (; begun < wanted; begun++) {
                 Fleet.Place place = best(places, order.microsMax() - spent);
                 if (place == null) {
@@ -250,6 +246,16 @@ public final class Job implements AutoCloseable {
             }
         }
         return begun;
+    }
+
+    /** What is waited for if no place is taken, unless that is money. */
+    private String whyNone(List<Fleet.Place> places) {
+        if (places.isEmpty()) {
+            return "nobody who can be reached offers machines that suit";
+        }
+        return places.stream().anyMatch(place -> place.free() > 0 && isResting(place.provider()))
+                ? "a provider whose machine was lost is asked again in a while"
+                : "all machines that suit are taken";
     }
 
     private Fleet.@Nullable Place best(List<Fleet.Place> places, long microsMax) {
