@@ -36,14 +36,16 @@ record PartRun(
 
     /**
      * Runs one part, then those that nobody has begun: to start a Java and to warm it up takes seconds of processor time, which
-     * a process that is warm spares the next. A part that another process runs is left to it.
+     * a process that is warm spares the next. Without locks it keeps to its own, since the process of another part
+     * could not tell that this one is writing its file.
      */
     CliExit withOthers(Shard own) {
         try (Interruption interruption = new Interruption(terminal)) {
             CliExit exit = CliExit.HELD;
-            for (int i = 0; i < own.count() && exit == CliExit.HELD; i++) {
+            int parts = PartFile.hasLocks(folder) ? own.count() : 1;
+            for (int i = 0; i < parts && exit == CliExit.HELD; i++) {
                 Shard part = new Shard((own.number() - 1 + i) % own.count() + 1, own.count());
-                if (PartFile.isFree(folder.resolve(part.fileName()))) {
+                if (i == 0 || PartFile.isUntouched(folder.resolve(part.fileName()))) {
                     try {
                         exit = run(part, interruption.token());
                     } catch (PartFile.TakenException meanwhile) {

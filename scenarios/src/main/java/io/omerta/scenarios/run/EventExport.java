@@ -3,6 +3,7 @@ package io.omerta.scenarios.run;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.zip.ZipException;
 
 /**
  * Writes every event of a run, in order. Each replication writes a part of its own while it runs; the parts are joined at the
@@ -73,7 +75,7 @@ public final class EventExport implements RunContext.TraceSinks {
                 String variant = variants.get(place.variant());
                 Path part = parts.get(place);
                 if (part == null) {
-                    EventLog.copy(before(variant, place.replication(), known), variant, joined);
+                    copy(before(variant, place.replication(), known), variant, joined);
                 } else {
                     Files.copy(part, joined);
                 }
@@ -81,6 +83,16 @@ public final class EventExport implements RunContext.TraceSinks {
         }
         for (Map.Entry<Place, Path> part : parts.entrySet()) {
             Files.delete(part.getValue());
+        }
+    }
+
+    private static void copy(Path file, String variant, OutputStream joined) throws IOException {
+        try {
+            EventLog.copy(file, variant, joined);
+        } catch (EOFException | ZipException damaged) {
+            throw new InvalidInputException(
+                    file + " is cut off or damaged; copy it again, or remove the file of its part and run that again",
+                    damaged);
         }
     }
 

@@ -8,6 +8,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -119,6 +120,7 @@ public final class EventLog {
                 new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
             String first = lines.readLine();
             if (first == null || first.startsWith(head + REPLICATION)) {
+                lines.transferTo(Writer.nullWriter()); // fails if the file is cut off or damaged
                 Files.copy(file, to);
                 return;
             }

@@ -152,14 +152,17 @@ public final class FoundParts implements KnownReplications {
         for (int number = 1; number <= count; number++) {
             absent.add(number);
         }
-        parts.forEach(part -> {
+        List<String> damaged = new ArrayList<>();
+        for (PartReader part : parts) {
             Shard shard = Shard.parse(part.header().part());
-            if (shard.count() == count) {
+            if (shard.count() == count && part.isComplete()) {
                 absent.remove(shard.number());
+            } else if (shard.count() == count && damaged.size() < MOST_NAMED) {
+                damaged.add("\n" + part.file() + " is cut off or damaged; what is whole in it is not run again");
             }
-        });
-        throw new InvalidInputException(missing + " of " + header().replications() + " replications are missing"
-                + (absent.isEmpty() ? "; a file is damaged: run its part again" : ", " + named(absent, count)));
+        }
+        throw new InvalidInputException(missing + " of " + header().replications() + " replications are missing, "
+                + named(absent, count) + String.join("", damaged));
     }
 
     private String named(SortedSet<Integer> absent, int count) {

@@ -12,6 +12,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -65,6 +66,7 @@ public final class PartFile implements AutoCloseable {
         if (isWhole(file, header)) {
             return null;
         }
+        reopenIfDamaged(file, header);
         try {
             Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
             FileChannel channel = FileChannel.open(
@@ -98,16 +100,53 @@ public final class PartFile implements AutoCloseable {
     }
 
     private static boolean isWhole(Path file, StudyHeader header) {
-        if (!Files.isRegularFile(file)) {
+        try {
+            PartReader own = PartReader.open(file);
+            return own != null && own.header().isSameStudy(header) && own.isComplete();
+        } catch (IOException unreadable) {
             return false;
         }
-        StudyHeader own = PartReader.header(file);
-        return own != null && own.isSameStudy(header);
     }
 
-    /** Whether a part is neither whole nor, as far as can be told without asking for it, run by anybody. */
-    public static boolean isFree(Path file) {
-        return !Files.isRegularFile(file);
+    /**
+     * Takes the final name from a file that has been damaged, as by a copy that broke off, so that its part is gone on with.
+     *
+     * @throws InvalidInputException if it cannot be renamed
+     */
+    public static void reopenIfDamaged(Path file, StudyHeader header) {
+        if (!Files.isRegularFile(file) || isWhole(file, header)) {
+            return;
+        }
+        try {
+            if (Files.exists(growing(file))) {
+                Files.deleteIfExists(file);
+            } else {
+                Files.move(file, growing(file), StandardCopyOption.ATOMIC_MOVE);
+            }
+        } catch (NoSuchFileException byAnotherProcess) {
+            return;
+        } catch (IOException e) {
+            throw unwritable(file, e, "");
+        }
+    }
+
+    /** Whether nobody has begun a part. */
+    public static boolean isUntouched(Path file) {
+        return !Files.exists(growing(file)) && !Files.exists(file);
+    }
+
+    /** Whether the file system of a folder has locks: those of some clusters have none. */
+    public static boolean hasLocks(Path folder) {
+        try {
+            Path trial = Files.createTempFile(folder, "lock", "");
+            try (FileChannel channel = FileChannel.open(trial, StandardOpenOption.WRITE)) {
+                return channel.tryLock() != null;
+            } finally {
+                Files.delete(trial);
+            }
+        } catch (IOException none) {
+            return false;
+        }
     }
 
     private static void lock(FileChannel channel, Path growing) throws IOException {
@@ -117,7 +156,7 @@ public final class PartFile implements AutoCloseable {
         } catch (OverlappingFileLockException heldByThisProcess) {
             lock = null;
         } catch (IOException withoutLocks) {
-            return; // some cluster file systems have none; then it is the scheduler that runs a part only once
+            return; // then it is the scheduler that runs a part only once
         }
         if (lock == null) {
             throw new TakenException("another process is writing " + growing
@@ -188,7 +227,10 @@ public final class PartFile implements AutoCloseable {
             channel.force(true);
             Files.move(growing, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw unwritable(file, e, "");
+            // Where a lock holds on one node alone, another node may have written the same file, and renamed it.
+            if (Files.exists(growing) || !Files.isRegularFile(file)) {
+                throw unwritable(file, e, "");
+            }
         }
     }
 

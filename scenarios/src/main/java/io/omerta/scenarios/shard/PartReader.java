@@ -40,16 +40,6 @@ final class PartReader {
         this.end = end;
     }
 
-    /** The first line of a file, or null if it is of another kind. */
-    static @Nullable StudyHeader header(Path file) {
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            String line = line(in);
-            return line == null ? null : StudyHeader.ofLine(line);
-        } catch (IOException unreadable) {
-            return null;
-        }
-    }
-
     /** Finds every record; null if the file is of another kind. */
     static @Nullable PartReader open(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
@@ -113,6 +103,11 @@ final class PartReader {
 
     Set<ReplicationKey> keys() {
         return places.keySet();
+    }
+
+    /** Whether every replication of its part could be read. */
+    boolean isComplete() {
+        return places.size() >= Shard.parse(header.part()).sizeOf(header.replications());
     }
 
     /** Where the last whole record ends, in bytes. */

@@ -52,6 +52,11 @@ public record Shard(int number, int count) {
                 .toList();
     }
 
+    /** How many of all are this part's share. */
+    int sizeOf(int all) {
+        return (all + count - number) / count;
+    }
+
     /** Name of the file that holds what it found. */
     public String fileName() {
         return number + "-of-" + count + PartFile.ENDING;

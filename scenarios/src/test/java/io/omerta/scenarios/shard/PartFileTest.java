@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -115,6 +116,16 @@ class PartFileTest {
     void aWholePartIsNotRunAgain() {
         write(part("1-of-1.part"), header("1/1", "x"), FIRST, SECOND);
         assertNull(PartFile.open(part("1-of-1.part"), header("1/1", "x")));
+    }
+
+    @Test
+    void aPartHasAsManyReplicationsAsItsShareOfThem() {
+        for (int all = 0; all < 9; all++) {
+            for (int number = 1; number <= 4; number++) {
+                Shard shard = new Shard(number, 4);
+                assertEquals(shard.of(Collections.nCopies(all, "")).size(), shard.sizeOf(all));
+            }
+        }
     }
 
     @Test
