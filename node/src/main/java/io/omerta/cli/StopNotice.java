@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.service.NodeFolder;
+import io.omerta.node.service.NodeRefusedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /** What the stop of a node does to machines, to be said before it. */
 final class StopNotice {
@@ -29,10 +31,11 @@ final class StopNotice {
 
     private static List<String> asked(NodeFolder node) {
         List<String> lines = new ArrayList<>();
+        UnaryOperator<String> named = names(node);
         try {
             for (JsonNode machine : machines(node, "rented_out")) {
                 lines.add("ends machine " + machine.path("session").asText().substring(0, ID_DIGITS) + " of "
-                        + node.names().text(machine.path("consumer").asText()) + ": "
+                        + named.apply(machine.path("consumer").asText()) + ": "
                         + machine.path("state").asText() + ", "
                         + (machine.path("memory_bytes").asLong() >> 20) + " MiB, for "
                         + NodeMachinesCommand.age(machine));
@@ -48,6 +51,15 @@ final class StopNotice {
             // A node that does not act yet has no machines; that none runs is said by whoever stops it.
         }
         return lines;
+    }
+
+    /** Names that cannot be read are no reason to leave a node running. */
+    private static UnaryOperator<String> names(NodeFolder node) {
+        try {
+            return node.names()::text;
+        } catch (NodeRefusedException unreadable) {
+            return id -> id;
+        }
     }
 
     private static JsonNode machines(NodeFolder node, String command) throws IOException {
