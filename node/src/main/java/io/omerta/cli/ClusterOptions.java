@@ -7,12 +7,15 @@ import io.omerta.cli.cluster.Kubernetes;
 import io.omerta.cli.cluster.Slurm;
 import io.omerta.cli.cluster.ThisProgram;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.shard.PartFile;
 import io.omerta.scenarios.shard.Shard;
 import io.omerta.scenarios.shard.StudyFiles;
 import io.omerta.scenarios.shard.StudyHeader;
+import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -58,6 +61,12 @@ final class ClusterOptions {
                     "For Kubernetes: the volume claim that holds the study, and where it is mounted, here and in the pods.")
     private String claim = "";
 
+    @Option(
+            names = "--pod-memory",
+            paramLabel = "SIZE",
+            description = "For Kubernetes: the memory of each part, such as 4Gi (default: what the namespace gives).")
+    private String podMemory = "";
+
     boolean isGiven() {
         return engine != null;
     }
@@ -72,7 +81,7 @@ final class ClusterOptions {
     boolean run(Terminal terminal, RunOptions runOptions, SharedStudy study, StudyHeader header, Path folder) {
         Cluster cluster = cluster();
         StudyFiles.keep(folder, Path.of(""), study.files());
-        int parts = shards > 0 ? shards : Math.min(Cluster.SHARDS, study.plan().size());
+        int parts = Math.min(shards > 0 ? shards : Cluster.SHARDS, study.plan().size());
         int cores = runOptions.threadsGiven() > 0 ? runOptions.threadsGiven() : cluster.cores();
         List<String> arguments = new ArrayList<>(header.command());
         arguments.addAll(List.of(
@@ -93,17 +102,46 @@ final class ClusterOptions {
                 cores);
         try (Interruption interruption = new Interruption(terminal);
                 ProgressLine progress = new ProgressLine(terminal)) {
-            String job = new Follower(
-                            cluster,
-                            shared,
-                            () -> interruption.token().isCancelled(),
-                            told -> progress.update(() -> told))
-                    .follow();
-            if (!job.isEmpty()) {
-                progress.println("job " + job + " goes on; the same command follows it again; end it with: "
-                        + cluster.cancelCommand(job));
-            }
-            return job.isEmpty();
+            return new Follower(cluster, shared, given(runOptions), new Waiting(interruption.token(), progress))
+                    .follow(() -> {
+                        for (int number = 1; number <= parts; number++) {
+                            PartFile.reopenIfDamaged(folder.resolve(new Shard(number, parts).fileName()), header);
+                        }
+                    });
+        }
+    }
+
+    /** What decides how the cluster runs the study. */
+    private String given(RunOptions runOptions) {
+        List<String> words =
+                new ArrayList<>(List.of("--on", String.valueOf(engine).toLowerCase(Locale.ROOT)));
+        if (shards > 0) {
+            words.add("--shards " + shards);
+        }
+        if (runOptions.threadsGiven() > 0) {
+            words.add("--threads " + runOptions.threadsGiven());
+        }
+        sbatch.forEach(option -> words.add("--sbatch=" + option));
+        if (engine == Engine.KUBERNETES) {
+            words.add("--image " + image + " --claim " + claim
+                    + (podMemory.isEmpty() ? "" : " --pod-memory " + podMemory));
+        }
+        return String.join(" ", words).strip();
+    }
+
+    /** Refuses what would be passed over: a study that is meant for a cluster would run on its login node. */
+    void requireEngine() {
+        if (shards > 0 && engine == null) {
+            throw new InvalidInputException(
+                    "--shards is for a cluster: add --on slurm or --on kubernetes; one part is run here by --shard 1/"
+                            + shards);
+        }
+        if (!sbatch.isEmpty() && engine != Engine.SLURM) {
+            throw new InvalidInputException("--sbatch is for --on slurm; give both or neither");
+        }
+        if (!(image.isEmpty() && claim.isEmpty() && podMemory.isEmpty()) && engine != Engine.KUBERNETES) {
+            throw new InvalidInputException(
+                    "--image, --claim and --pod-memory are for --on kubernetes; add that, or leave them out");
         }
     }
 
@@ -117,7 +155,27 @@ final class ClusterOptions {
                     "Kubernetes needs the image of the program and the volume of the study, such as"
                             + " --image registry.example/omerta:1 --claim studies:/studies");
         }
-        return new Kubernetes(image, claim.substring(0, colon), Path.of(claim.substring(colon + 1)));
+        if (!podMemory.matches("([0-9]+(\\.[0-9]+)?[MGT]i?)?")) { // to Kubernetes "4" is bytes, and "512m" half of one
+            throw new InvalidInputException("--pod-memory " + podMemory + " is not a size; write it as 4Gi or 512Mi");
+        }
+        return new Kubernetes(image, claim.substring(0, colon), Path.of(claim.substring(colon + 1)), podMemory);
+    }
+
+    private record Waiting(CancellationToken token, ProgressLine line) implements Follower.User {
+        @Override
+        public boolean isGone() {
+            return token.isCancelled();
+        }
+
+        @Override
+        public void progress(String text) {
+            line.update(() -> text);
+        }
+
+        @Override
+        public void note(String text) {
+            line.println(text);
+        }
     }
 
     /** Reads the number of parts. */

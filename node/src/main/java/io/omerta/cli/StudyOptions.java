@@ -23,8 +23,17 @@ final class StudyOptions {
     static final String FOLDER = "--folder-of-parts";
 
     /** What says how a study is run, not what it is. */
-    private static final Set<String> VALUED =
-            Set.of("--out", "--threads", "--shard", "--on", "--shards", "--sbatch", "--image", "--claim", FOLDER);
+    private static final Set<String> VALUED = Set.of(
+            "--out",
+            "--threads",
+            "--shard",
+            "--on",
+            "--shards",
+            "--sbatch",
+            "--image",
+            "--claim",
+            "--pod-memory",
+            FOLDER);
 
     /** Makes a process that is warm run parts that nobody has begun, after its own. */
     static final String OTHERS = "--and-others";
@@ -83,6 +92,11 @@ final class StudyOptions {
             RunCommandLine command) {
         if (parts != null) {
             requireSame(study, arguments, parts);
+        }
+        cluster.requireEngine();
+        if (others && shard == null) {
+            throw new InvalidInputException(
+                    OTHERS + " goes on after a part; name that with --shard, such as --shard 1/4");
         }
         if (shard == null && !cluster.isGiven()) {
             return null;

@@ -9,11 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MergeCommandTest {
     private static final String GRID = SmallScenario.GOSSIP
@@ -126,9 +129,70 @@ class MergeCommandTest {
         assertEquals(events("whole"), events("parts"));
         assertTrue(events("parts").contains("\"variant\":\"same\",\"replication\":1"), events("parts"));
 
+        try (Stream<Path> files = Files.list(parts.resolve("2-of-2.events"))) {
+            Path cut = files.sorted().findFirst().orElseThrow();
+            cutOff(cut);
+            assertEquals(3, omerta("merge", parts.toString(), "--out", out));
+            assertTrue(transcript.err().contains(cut + " is cut off or damaged"), transcript.err());
+        }
+
         Files.move(parts.resolve("2-of-2.events"), folder.resolve("elsewhere"));
         assertEquals(3, omerta("merge", parts.toString(), "--out", out));
         assertTrue(transcript.err().contains("folders with events belong beside the files"), transcript.err());
+    }
+
+    private static void cutOff(Path file) throws IOException {
+        byte[] whole = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(whole, whole.length - 4));
+    }
+
+    @Test
+    void aDamagedPartIsNamedAndMendedByTheCommandThatIsNamed() throws IOException {
+        Path scenario = scenario(GRID);
+        omerta("sweep", scenario, "parts", "--shard", "1/2");
+        omerta("sweep", scenario, "parts", "--shard", "2/2");
+        Path cut = parts("parts").resolve("2-of-2.part");
+        cutOff(cut);
+        String[] merge = {
+            "merge",
+            parts("parts").toString(),
+            "--out",
+            folder.resolve("merged").toString()
+        };
+
+        assertEquals(3, omerta(merge));
+        assertTrue(transcript.err().contains("--shard 2/2\n" + cut + " is cut off or damaged"), transcript.err());
+        assertEquals(0, omerta("sweep", scenario, "parts", "--shard", "2/2"), transcript.err());
+        assertTrue(transcript.out().contains("4 of 4 replications, 3 of them from before"), transcript.out());
+        assertEquals(0, omerta(merge), transcript.err());
+    }
+
+    @Test
+    void aWarmProcessGoesOnWithPartsThatNobodyHasBegun() throws IOException {
+        Path scenario = scenario(GRID);
+        omerta("sweep", scenario, "parts", "--shard", "1/4");
+        Path parts = parts("parts");
+        Files.createFile(parts.resolve("3-of-4.part.running"));
+
+        assertEquals(0, omerta("sweep", scenario, "parts", "--shard", "2/4", "--and-others"), transcript.err());
+        assertTrue(Files.exists(parts.resolve("4-of-4.part")));
+        assertTrue(Files.notExists(parts.resolve("3-of-4.part")));
+        assertEquals(0, omerta("sweep", scenario, "parts", "--shard", "3/4", "--and-others"), transcript.err());
+        assertTrue(Files.exists(parts.resolve("3-of-4.part")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--shards=4, add --on slurm",
+        "--sbatch=--time=10, is for --on slurm",
+        "--image=omerta, are for --on kubernetes",
+        "--claim=a:/b, are for --on kubernetes",
+        "--and-others, name that with --shard"
+    })
+    void whatIsMeantForAClusterDoesNotRunHere(String option, String advice) {
+        assertEquals(3, omerta("sweep", scenario(GRID), "parts", option));
+        assertTrue(transcript.err().contains(advice), transcript.err());
+        assertTrue(Files.notExists(folder.resolve("parts")));
     }
 
     private String events(String out) throws IOException {

@@ -27,6 +27,9 @@ class SlurmTest {
               metrics: [gossip.t50]
             """;
 
+    /** With what Slurm takes for a pattern in the name of a log. */
+    private static final String CLUSTER = "cluster%j";
+
     @TempDir
     private Path folder;
 
@@ -54,7 +57,7 @@ class SlurmTest {
         for (String file : List.of("metrics.csv", "trace.sha256")) {
             assertEquals(
                     Files.readString(folder.resolve("here/latest").resolve(file)),
-                    Files.readString(folder.resolve("cluster/latest").resolve(file)));
+                    Files.readString(folder.resolve(CLUSTER + "/latest").resolve(file)));
         }
     }
 
@@ -64,7 +67,7 @@ class SlurmTest {
         assumeTrue(missing.isEmpty(), missing);
         SmallScenario.write(folder, "small.yaml", SWEEP);
         try (LocalSlurm slurm = LocalSlurm.start(Files.createDirectories(folder.resolve("slurm")), 1)) {
-            String text = sweep(slurm.configuration(), "cluster", "--on", "slurm", "--shards", "2");
+            String text = sweep(slurm.configuration(), CLUSTER, "--on", "slurm", "--shards", "2");
             assertTrue(text.contains("small-sweep: held, 4 replications"), text);
             sweep(slurm.configuration(), "here");
         }
@@ -84,7 +87,7 @@ class SlurmTest {
                         .replace("replications: 2", "replications: 40")
                         .replace("messages: 3", "messages: 14"));
         try (LocalSlurm slurm = LocalSlurm.start(Files.createDirectories(folder.resolve("slurm")), 2)) {
-            Process study = begin(slurm.configuration(), "cluster", "--on", "slurm", "--shards", "2");
+            Process study = begin(slurm.configuration(), CLUSTER, "--on", "slurm", "--shards", "2");
             Path lost = runningPart(study);
             slurm.lose("node2");
             String text = new String(study.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -100,7 +103,7 @@ class SlurmTest {
     /** The file of the second part as soon as some replications are in it. */
     private Path runningPart(Process study) throws Exception {
         while (study.isAlive()) {
-            try (Stream<Path> files = Files.walk(folder.resolve("cluster"))) {
+            try (Stream<Path> files = Files.walk(folder.resolve(CLUSTER))) {
                 for (Path file : files.filter(each -> each.endsWith("2-of-2.part.running"))
                         .toList()) {
                     if (Files.size(file) > 20_000) {

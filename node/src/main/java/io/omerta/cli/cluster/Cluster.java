@@ -18,15 +18,16 @@ public interface Cluster {
      */
     String submit(ClusterStudy study, TreeSet<Integer> parts);
 
-    /** How many parts of a job wait or run. */
-    int active(String job);
+    /**
+     * Asks how a job stands.
+     *
+     * @throws io.omerta.scenarios.model.InvalidInputException if the cluster does not answer
+     */
+    JobState state(String job);
 
     /** Takes back what waits or runs. */
     void cancel(String job);
 
     /** The command that does so, for people. */
     String cancelCommand(String job);
-
-    /** Brings the files of parts that ended to the folder of the study, if they are elsewhere. */
-    default void collect(ClusterStudy study, String job) {}
 }

@@ -5,11 +5,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * Gives the missing parts of a study to a cluster, waits for them and gives lost ones to it again. Whether a part is done is
@@ -22,116 +21,166 @@ public final class Follower {
     /** A lost node is lost once; what fails again and again without getting further will go on doing so. */
     private static final int MOST_TRIES = 3;
 
-    /** Codes of this program that another try would give again. */
-    private static final Set<String> FINAL_CODES = Set.of("2", "3", "4");
+    /** Some ten minutes: a controller is back sooner from an upgrade, and the parts go on meanwhile. */
+    private static final int MOST_UNANSWERED = 60;
 
+    private static final int MOST_OBSTACLES = 8;
     private static final long SHORTEST_WAIT_MILLIS = 500;
-    private static final long LONGEST_WAIT_MILLIS = 10_000;
+
+    /** In shortest ones. */
+    private static final int LONGEST_PAUSE = 20;
+
     private static final int LOOKS_AFTER_THE_END = 5;
     private static final int LINES_OF_A_LOG = 5;
 
     private final Cluster cluster;
     private final ClusterStudy study;
-    private final BooleanSupplier interrupted;
-    private final Consumer<String> told;
+    private final String options;
+    private final User user;
     private final long shortestWaitMillis;
 
-    /**
-     * @param interrupted whether the user wants to go
-     * @param told hears now and then how far it is
-     */
-    public Follower(Cluster cluster, ClusterStudy study, BooleanSupplier interrupted, Consumer<String> told) {
-        this(cluster, study, interrupted, told, SHORTEST_WAIT_MILLIS);
+    /** Who waits for a study. */
+    public interface User {
+        /** Whether he wants to go. */
+        boolean isGone();
+
+        /** How far it is; said again and again. */
+        void progress(String line);
+
+        /** Said once. */
+        void note(String line);
+    }
+
+    /** @param options what the user has asked of the cluster, as on a command line */
+    public Follower(Cluster cluster, ClusterStudy study, String options, User user) {
+        this(cluster, study, options, user, SHORTEST_WAIT_MILLIS);
     }
 
     /** @param shortestWaitMillis between two looks at the cluster */
-    Follower(
-            Cluster cluster,
-            ClusterStudy study,
-            BooleanSupplier interrupted,
-            Consumer<String> told,
-            long shortestWaitMillis) {
+    Follower(Cluster cluster, ClusterStudy study, String options, User user, long shortestWaitMillis) {
         this.shortestWaitMillis = shortestWaitMillis;
         this.cluster = cluster;
         this.study = study;
-        this.interrupted = interrupted;
-        this.told = told;
+        this.options = options;
+        this.user = user;
     }
 
-    /** How it ended: "" when every part is there, else the job that goes on without us. */
-    public String follow() {
+    /**
+     * Follows the study until every part is there, or the user goes.
+     *
+     * @param reopenDamaged takes their final names from the files of parts that are damaged
+     * @return whether every part is there
+     */
+    public boolean follow(Runnable reopenDamaged) {
         int tries = 0;
-        String job = jobUnderWay();
-        while (true) {
-            TreeSet<Integer> missing = study.missing();
-            if (missing.isEmpty()) {
-                return "";
+        reopenDamaged.run();
+        TreeSet<Integer> missing = study.missing();
+        String job = missing.isEmpty() ? "" : jobUnderWay();
+        while (!missing.isEmpty()) {
+            if (user.isGone() && job.isEmpty()) {
+                return false;
             }
             if (job.isEmpty()) {
                 forgetExitCodes();
+                write(optionsFile(), options);
                 job = cluster.submit(study, missing);
                 write(jobFile(), job);
             }
             if (!wait(job)) {
-                return job;
+                user.note(goesOn(job));
+                return false;
             }
-            cluster.collect(study, job);
-            TreeSet<Integer> left = settled();
-            job = "";
+            awaitLateFiles();
+            reopenDamaged.run();
+            TreeSet<Integer> left = study.missing();
             refuseFailure(left);
             tries = left.size() < missing.size() ? 0 : tries + 1;
             if (tries == MOST_TRIES) {
                 throw new InvalidInputException("part " + left.first() + " of " + study.shards() + " was lost "
                         + MOST_TRIES + " times, and no other got further" + log(left.first()));
             }
+            missing = left;
+            job = "";
         }
+        return true;
+    }
+
+    private String goesOn(String job) {
+        return "job " + job + " goes on; the same command follows it again; end it with: " + cluster.cancelCommand(job);
     }
 
     private Path jobFile() {
         return study.folder().resolve("job");
     }
 
+    private Path optionsFile() {
+        return study.folder().resolve("job.options");
+    }
+
+    /** Whoever has mended an option would else wait for the job that has the wrong one. */
     private String jobUnderWay() {
-        try {
-            if (Files.isRegularFile(jobFile())) {
-                String job = Files.readString(jobFile()).strip();
-                return cluster.active(job) > 0 ? job : "";
-            }
-            return "";
-        } catch (IOException e) {
+        String job = read(jobFile()).strip();
+        if (job.isEmpty() || cluster.state(job).active() == 0) {
             return "";
         }
+        String former = read(optionsFile()).strip();
+        if (!former.isEmpty() && !former.equals(options)) {
+            throw new InvalidInputException("job " + job + " of this study is under way with other options: " + former
+                    + "\ngive those to follow it, or end it first with: " + cluster.cancelCommand(job)
+                    + "\nwhat it has found is kept");
+        }
+        return job;
     }
 
     /** Until no part of the job is active, or all are there; false if the user went before. */
     private boolean wait(String job) {
         long pauseMillis = shortestWaitMillis;
-        int active = cluster.active(job);
-        while (active > 0) {
+        Set<String> said = new HashSet<>();
+        int unanswered = 0;
+        do {
             int there = study.shards() - study.missing().size();
-            if (there == study.shards()) {
-                cluster.cancel(job); // tasks that wait to find out that nothing is left for them
-                return true;
+            try {
+                JobState state = cluster.state(job);
+                unanswered = 0;
+                if (state.active() == 0) {
+                    return true;
+                }
+                if (there == study.shards()) {
+                    cluster.cancel(job); // tasks that wait to find out that nothing is left for them
+                    return true;
+                }
+                for (String obstacle : state.obstacles()) {
+                    if (said.size() < MOST_OBSTACLES && said.add(obstacle)) {
+                        user.note("job " + job + " waits: " + obstacle);
+                    }
+                }
+                user.progress(
+                        there + " of " + study.shards() + " parts, " + state.active() + " wait or run in job " + job);
+            } catch (InvalidInputException silence) {
+                if (there == study.shards()) {
+                    return true;
+                }
+                if (++unanswered == MOST_UNANSWERED) {
+                    throw new InvalidInputException(silence.getMessage() + "\n" + goesOn(job), silence);
+                }
+                if (unanswered == 2) { // the first may be Ctrl-C, which ends the cluster's program too
+                    user.note(silence.getMessage() + "\nit is asked again for some minutes");
+                }
             }
-            told.accept(there + " of " + study.shards() + " parts, " + active + " wait or run in job " + job);
-            if (!pause(pauseMillis)) {
-                return false;
-            }
-            pauseMillis = Math.min(LONGEST_WAIT_MILLIS, pauseMillis * 5 / 4);
-            active = cluster.active(job);
-        }
-        return true;
+            pauseMillis = Math.min(LONGEST_PAUSE * shortestWaitMillis, pauseMillis * 5 / 4);
+        } while (pause(pauseMillis));
+        return false;
     }
 
     private boolean pause(long millis) {
         try {
             for (long waited = 0; waited < millis; waited += shortestWaitMillis) {
-                if (interrupted.getAsBoolean()) {
+                if (user.isGone()) {
                     return false;
                 }
                 Thread.sleep(shortestWaitMillis);
             }
-            return !interrupted.getAsBoolean();
+            return !user.isGone();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -139,20 +188,17 @@ public final class Follower {
     }
 
     /** A shared file system shows files late. */
-    private TreeSet<Integer> settled() {
-        TreeSet<Integer> missing = study.missing();
-        for (int look = 0; look < LOOKS_AFTER_THE_END && !missing.isEmpty(); look++) {
+    private void awaitLateFiles() {
+        for (int look = 0; look < LOOKS_AFTER_THE_END && !study.missing().isEmpty(); look++) {
             pause(shortestWaitMillis);
-            missing = study.missing();
         }
-        return missing;
     }
 
     /** What a part says of the scenario or the machine, it would say again. */
     private void refuseFailure(TreeSet<Integer> missing) {
         for (int part : missing) {
-            Path code = study.folder().resolve(part + EXIT_CODE);
-            if (Files.isRegularFile(code) && FINAL_CODES.contains(read(code).strip())) {
+            String code = read(study.folder().resolve(part + EXIT_CODE)).strip();
+            if (TaskScript.FINAL_CODES.stream().map(String::valueOf).anyMatch(code::equals)) {
                 throw new InvalidInputException("part " + part + " of " + study.shards() + " failed" + log(part)
                         + "\nwhat others have found is kept; run the same again when it is mended");
             }
@@ -172,9 +218,11 @@ public final class Follower {
     private String log(int part) {
         Path log = study.folder().resolve("logs").resolve(part + ".txt");
         if (!Files.isRegularFile(log)) {
-            return "";
+            return "; it has not even written " + log
+                    + "\ndo the nodes see that folder, and may their user write to it?";
         }
-        List<String> lines = read(log).lines().toList();
+        List<String> lines =
+                read(log).lines().filter(line -> !TaskScript.isOfTimes(line)).toList();
         return ":\n" + String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_OF_A_LOG), lines.size()))
                 + "\nthe whole log is " + log;
     }

@@ -1,13 +1,18 @@
 package io.omerta.cli.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -18,18 +23,23 @@ public final class Kubernetes implements Cluster {
     private static final int CORES = 4;
     private static final int TRIES_OF_A_POD = 2;
     private static final int LONGEST_NAME = 40;
+    private static final int KEPT_SECONDS = 24 * 3600;
+    private static final Pattern PODS = Pattern.compile("active=([0-9]{0,9}) ready=([0-9]{0,9})");
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private final String image;
     private final String claim;
     private final Path mount;
+    private final String memory;
 
     /**
      * @param image that has this program as "omerta"
      * @param claim name of a PersistentVolumeClaim that all pods may write to
      * @param mount where its volume is mounted, here and in the pods
+     * @param memory of a pod, as Kubernetes writes it; empty for what the namespace gives
      */
-    public Kubernetes(String image, String claim, Path mount) {
+    public Kubernetes(String image, String claim, Path mount, String memory) {
+        this.memory = memory;
         this.image = image;
         this.claim = claim;
         this.mount = mount.toAbsolutePath().normalize();
@@ -51,7 +61,8 @@ public final class Kubernetes implements Cluster {
         TaskScript.logs(study);
         String name = name(study.name()) + "-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
         Path file = TaskScript.write(study, "job.yaml", manifest(study, name, parts));
-        Tool.Answer answer = Tool.run(List.of("kubectl", "apply", "--filename=" + file), ABSENT);
+        // As an argument, a name would be cut at its commas.
+        Tool.Answer answer = Tool.run(List.of("kubectl", "apply", "--filename=-"), file, ABSENT);
         if (!answer.good()) {
             throw new InvalidInputException("Kubernetes refuses " + file + ": " + answer.err());
         }
@@ -80,15 +91,27 @@ public final class Kubernetes implements Cluster {
                 .put("completionMode", "Indexed")
                 .put("completions", parts.size())
                 .put("parallelism", parts.size())
-                .put("backoffLimitPerIndex", TRIES_OF_A_POD);
+                .put("backoffLimitPerIndex", TRIES_OF_A_POD)
+                .put("ttlSecondsAfterFinished", KEPT_SECONDS);
+        ObjectNode rule = spec.putObject("podFailurePolicy").putArray("rules").addObject();
+        ArrayNode codes = rule.put("action", "FailIndex")
+                .putObject("onExitCodes")
+                .put("operator", "In")
+                .putArray("values");
+        TaskScript.FINAL_CODES.forEach(codes::add);
         ObjectNode pod = spec.putObject("template").putObject("spec").put("restartPolicy", "Never");
         ObjectNode container = pod.putArray("containers")
                 .addObject()
                 .put("name", "part")
                 .put("image", image)
                 .put("workingDir", study.directory().toString());
-        container.putArray("command").add("sh").add("-c").add(script);
-        container.putObject("resources").putObject("requests").put("cpu", Integer.toString(study.cores()));
+        // Kubernetes takes "$(NAME)" for a variable of its own, and "$$" for "$".
+        container.putArray("command").add("sh").add("-c").add(script.replace("$", "$$"));
+        ObjectNode resources = container.putObject("resources");
+        resources.putObject("requests").put("cpu", Integer.toString(study.cores()));
+        if (!memory.isEmpty()) {
+            resources.putObject("limits").put("memory", memory); // the request too; and Java sizes its heap by it
+        }
         container.putArray("volumeMounts").addObject().put("name", "study").put("mountPath", mount.toString());
         pod.putArray("volumes")
                 .addObject()
@@ -102,9 +125,9 @@ public final class Kubernetes implements Cluster {
         }
     }
 
-    /** At least one until the job says that it has ended: a new one counts no pods yet. */
+    /** At least one part is active until the job says that it has ended: a new one counts no pods yet. */
     @Override
-    public int active(String job) {
+    public JobState state(String job) {
         Tool.Answer answer = Tool.run(
                 List.of(
                         "kubectl",
@@ -112,16 +135,53 @@ public final class Kubernetes implements Cluster {
                         "job",
                         job,
                         "--ignore-not-found",
-                        "--output=jsonpath={.metadata.name} {.status.active} {.status.conditions[?(@.status==\"True\")].type}"),
+                        "--output=jsonpath=active={.status.active} ready={.status.ready}"
+                                + " {.status.conditions[?(@.status==\"True\")].type}"),
                 ABSENT);
         if (!answer.good()) {
             throw new InvalidInputException("Kubernetes does not answer: " + answer.err());
         }
-        if (answer.out().isBlank() || answer.out().matches(".* (Complete|Failed)\\b.*")) {
-            return 0;
+        Matcher pods = PODS.matcher(answer.out());
+        if (!pods.find() || answer.out().matches(".* (Complete|Failed)\\b.*")) {
+            return JobState.OVER;
         }
-        String[] words = answer.out().split(" ");
-        return words.length > 1 && words[1].matches("[0-9]{1,9}") ? Math.max(1, Integer.parseInt(words[1])) : 1;
+        int active = Math.max(1, Integer.parseInt("0" + pods.group(1)));
+        return new JobState(active, Integer.parseInt("0" + pods.group(2)) > 0 ? List.of() : obstacles(job, warnings()));
+    }
+
+    /** Nothing if the user may not read them. */
+    private static String warnings() {
+        return Tool.run(
+                        List.of(
+                                "kubectl",
+                                "get",
+                                "events",
+                                "--field-selector=type=Warning",
+                                "--sort-by=.metadata.creationTimestamp",
+                                "--output=jsonpath={range .items[*]}{.involvedObject.name} {.reason} {.message}{\"\\n\"}{end}"),
+                        ABSENT)
+                .out();
+    }
+
+    /**
+     * The first warning for each reason: all pods have the same ones, with their names in them.
+     *
+     * @param warnings a line for each: what it is about, its reason and its text
+     */
+    static List<String> obstacles(String job, String warnings) {
+        Map<String, String> first = new LinkedHashMap<>();
+        for (String line : warnings.lines().toList()) {
+            String[] words = line.split(" ", 3);
+            if (words.length == 3 && (words[0].equals(job) || words[0].startsWith(job + "-"))) {
+                first.putIfAbsent(words[1], words[2] + advice(words[2]));
+            }
+        }
+        return List.copyOf(first.values());
+    }
+
+    private static String advice(String warning) {
+        return (warning.contains("cpu") ? " (--threads says how many cores a part asks for)" : "")
+                + (warning.contains("memory") ? " (--pod-memory says how much memory a part asks for)" : "");
     }
 
     @Override

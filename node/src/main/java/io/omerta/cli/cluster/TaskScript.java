@@ -5,9 +5,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** What each task of a cluster runs: a script for a POSIX shell. */
 final class TaskScript {
+    /** Codes that another try would give again: those of this program, and of a shell that cannot start it. */
+    static final List<Integer> FINAL_CODES = List.of(2, 3, 4, 126, 127);
+
     private TaskScript() {}
 
     /**
@@ -28,6 +32,11 @@ final class TaskScript {
                 + "times # the second line is the processor time that the part took: user, system\n"
                 + "[ $code = 0 ] || echo $code >" + folder + "/$number" + Follower.EXIT_CODE + "\n"
                 + "exit $code\n";
+    }
+
+    /** Whether a line of a task's log tells its processor time. */
+    static boolean isOfTimes(String line) {
+        return line.matches("[0-9]+m[0-9.]+s [0-9]+m[0-9.]+s");
     }
 
     /** Makes the folder for what tasks write. */

@@ -2,6 +2,7 @@ package io.omerta.cli.cluster;
 
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +29,15 @@ final class Tool {
      * @throws InvalidInputException if it is not there, or does not end
      */
     static Answer run(List<String> command, String absent) {
-        return run(command, absent, PATIENCE_SECONDS);
+        return run(command, Redirect.PIPE, absent, PATIENCE_SECONDS);
     }
 
-    static Answer run(List<String> command, String absent, long patienceSeconds) {
+    /** The same with a file as its standard input. */
+    static Answer run(List<String> command, Path input, String absent) {
+        return run(command, Redirect.from(input.toFile()), absent, PATIENCE_SECONDS);
+    }
+
+    static Answer run(List<String> command, Redirect input, String absent, long patienceSeconds) {
         try {
             // To files: whoever reads a pipe waits for as long as the program keeps it open.
             Path out = Files.createTempFile("omerta-", ".out");
@@ -39,6 +45,7 @@ final class Tool {
                 Path err = Files.createTempFile("omerta-", ".err");
                 try {
                     Process process = new ProcessBuilder(command)
+                            .redirectInput(input)
                             .redirectOutput(out.toFile())
                             .redirectError(err.toFile())
                             .start();

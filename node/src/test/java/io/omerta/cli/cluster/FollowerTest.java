@@ -1,6 +1,7 @@
 package io.omerta.cli.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,10 +10,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,8 +26,13 @@ class FollowerTest {
     @TempDir
     private Path folder;
 
-    /** A cluster whose jobs end at once, after they have done what a test wants. */
-    private static final class Instant implements Cluster {
+    private final Deque<Supplier<JobState>> answers = new ArrayDeque<>();
+    private final List<String> notes = new ArrayList<>();
+    private boolean gone;
+    private Runnable reopenDamaged = () -> {};
+
+    /** A cluster whose jobs do at once what a test wants, and end when the answers about them are used up. */
+    private final class Instant implements Cluster {
         private final List<TreeSet<Integer>> submitted = new ArrayList<>();
         private final Consumer<TreeSet<Integer>> work;
 
@@ -42,8 +53,8 @@ class FollowerTest {
         }
 
         @Override
-        public int active(String job) {
-            return 0;
+        public JobState state(String job) {
+            return answers.isEmpty() ? JobState.OVER : answers.remove().get();
         }
 
         @Override
@@ -64,9 +75,110 @@ class FollowerTest {
         }
     }
 
-    private String follow(Cluster cluster) {
+    private boolean follow(Cluster cluster) {
+        return follow(cluster, "--on slurm");
+    }
+
+    private boolean follow(Cluster cluster, String options) {
         ClusterStudy study = new ClusterStudy("study", folder, folder, List.of("omerta"), List.of("run"), 4, 1);
-        return new Follower(cluster, study, () -> false, told -> {}, 1).follow();
+        Follower.User user = new Follower.User() {
+            @Override
+            public boolean isGone() {
+                return gone;
+            }
+
+            @Override
+            public void progress(String line) {}
+
+            @Override
+            public void note(String line) {
+                notes.add(line);
+            }
+        };
+        return new Follower(cluster, study, options, user, 1).follow(reopenDamaged);
+    }
+
+    private void finish(Collection<Integer> parts) {
+        parts.forEach(part -> write(part + "-of-4.part", ""));
+    }
+
+    private JobState finished() {
+        finish(List.of(1, 2, 3, 4));
+        return JobState.OVER;
+    }
+
+    private static JobState silence() {
+        throw new InvalidInputException("it does not answer");
+    }
+
+    private JobState interrupted() {
+        gone = true;
+        return silence();
+    }
+
+    @Test
+    void whyNothingRunsIsSaidOnce() {
+        JobState stuck = new JobState(4, List.of("no such image"));
+        answers.addAll(List.of(() -> stuck, () -> stuck, this::finished));
+        assertTrue(follow(new Instant(parts -> {})));
+        assertEquals(List.of("job job 1 waits: no such image"), notes);
+    }
+
+    @Test
+    void aClusterThatIsSilentForAWhileIsAskedAgain() {
+        answers.addAll(Collections.nCopies(5, FollowerTest::silence));
+        answers.add(this::finished);
+        Instant cluster = new Instant(parts -> {});
+        assertTrue(follow(cluster));
+        assertEquals(1, cluster.submitted.size());
+        assertEquals(List.of("it does not answer\nit is asked again for some minutes"), notes);
+    }
+
+    @Test
+    void aClusterThatStaysSilentIsLeftWithItsJob() {
+        answers.addAll(Collections.nCopies(100, FollowerTest::silence));
+        String message = assertThrows(InvalidInputException.class, () -> follow(new Instant(parts -> {})))
+                .getMessage();
+        assertTrue(message.startsWith("it does not answer\njob job 1 goes on"), message);
+    }
+
+    @Test
+    void aJobUnderWayIsFollowedOnlyWithTheOptionsThatItHas() {
+        Instant cluster = new Instant(parts -> {});
+        answers.add(this::interrupted);
+        assertFalse(follow(cluster, "--image typo"));
+        assertEquals(1, notes.size());
+        assertTrue(notes.get(0).startsWith("job job 1 goes on"), notes.get(0));
+
+        gone = false;
+        JobState waiting = new JobState(4, List.of());
+        answers.addAll(List.of(() -> waiting, () -> waiting, this::finished));
+        String message = assertThrows(InvalidInputException.class, () -> follow(cluster, "--image mended"))
+                .getMessage();
+        assertTrue(message.contains("under way with other options: --image typo"), message);
+        assertTrue(follow(cluster, "--image typo"));
+        assertEquals(1, cluster.submitted.size());
+    }
+
+    @Test
+    void aPartThatArrivesDamagedIsRunAgain() {
+        Instant cluster = new Instant(this::finish);
+        reopenDamaged = () -> {
+            if (cluster.submitted.size() == 1) {
+                assertTrue(folder.resolve("3-of-4.part").toFile().delete());
+            }
+        };
+        assertTrue(follow(cluster));
+        assertEquals(new TreeSet<>(List.of(3)), cluster.submitted.get(1));
+    }
+
+    @Test
+    void slurmsReasonsCountOnlyWhileNothingRuns() {
+        assertEquals(
+                new JobState(3, List.of("PartitionTimeLimit; see --sbatch and --threads")),
+                Slurm.stateOf("PENDING PartitionTimeLimit\nPENDING PartitionTimeLimit\nPENDING None"));
+        assertEquals(new JobState(2, List.of()), Slurm.stateOf("PENDING Resources\nRUNNING None"));
+        assertEquals(JobState.OVER, Slurm.stateOf(""));
     }
 
     @Test
@@ -75,7 +187,7 @@ class FollowerTest {
             write(parts.first() + "-of-4.part", "");
             write(parts.last() + "-of-4.part", "");
         });
-        assertEquals("", follow(cluster));
+        assertTrue(follow(cluster));
         assertEquals(List.of(new TreeSet<>(List.of(1, 2, 3, 4)), new TreeSet<>(List.of(2, 3))), cluster.submitted);
     }
 
@@ -85,6 +197,7 @@ class FollowerTest {
         String message =
                 assertThrows(InvalidInputException.class, () -> follow(cluster)).getMessage();
         assertTrue(message.startsWith("part 2 of 4 was lost 3 times"), message);
+        assertTrue(message.endsWith("may their user write to it?"), message);
         assertEquals(4, cluster.submitted.size());
     }
 
@@ -92,11 +205,11 @@ class FollowerTest {
     void anErrorOfTheScenarioIsToldAndNotTriedAgain() {
         Instant cluster = new Instant(parts -> {
             write("3.exit", "3\n");
-            write("logs/3.txt", "error: no room\n");
+            write("logs/3.txt", "error: no room\n0m0.000s 0m0.000s\n0m2.42s 0m0.37s\n");
         });
         String message =
                 assertThrows(InvalidInputException.class, () -> follow(cluster)).getMessage();
-        assertTrue(message.startsWith("part 3 of 4 failed:\nerror: no room\n"), message);
+        assertTrue(message.startsWith("part 3 of 4 failed:\nerror: no room\nthe whole log"), message);
         assertEquals(1, cluster.submitted.size());
     }
 

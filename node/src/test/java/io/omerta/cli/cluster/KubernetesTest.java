@@ -29,11 +29,11 @@ class KubernetesTest {
 
     private ClusterStudy study(List<String> program) {
         return new ClusterStudy(
-                "study-sweep", volume.resolve("parts"), volume, program, List.of("sweep", "it's.yaml"), 8, 3);
+                "study-sweep", volume.resolve("parts"), volume, program, List.of("sweep", "it's$$.yaml"), 8, 3);
     }
 
     private Kubernetes kubernetes() {
-        return new Kubernetes("registry.example/omerta:1", "studies", volume);
+        return new Kubernetes("registry.example/omerta:1", "studies", volume, "4Gi");
     }
 
     /** As the server has it after the client has sent the manifest. */
@@ -63,6 +63,7 @@ class KubernetesTest {
         Container container =
                 job.getSpec().getTemplate().getSpec().getContainers().get(0);
         assertEquals("3", container.getResources().getRequests().get("cpu").toString());
+        assertEquals("4Gi", container.getResources().getLimits().get("memory").toString());
         assertEquals(volume.toString(), container.getVolumeMounts().get(0).getMountPath());
         assertEquals(
                 "studies",
@@ -84,11 +85,29 @@ class KubernetesTest {
                 .getSpec()
                 .getContainers()
                 .get(0);
-        ProcessBuilder pod = new ProcessBuilder(container.getCommand());
+        ProcessBuilder pod = new ProcessBuilder(container.getCommand().stream()
+                .map(word -> word.replace("$$", "$")) // as a node does
+                .toList());
         pod.environment().put("JOB_COMPLETION_INDEX", "1");
         assertEquals(0, pod.start().waitFor());
         String log = Files.readString(volume.resolve("parts/logs/5.txt"));
-        assertTrue(log.startsWith("sweep it's.yaml --shard 5/8\n"), log);
+        assertTrue(log.startsWith("sweep it's$$.yaml --shard 5/8\n"), log);
+    }
+
+    @Test
+    void ofTheWarningsAboutAJobTheFirstOfEachReasonIsTold() {
+        String warnings =
+                """
+                omerta-a-11-0-x7k2p FailedScheduling of another job
+                omerta-a-1 FailedCreate pods "omerta-a-1-0-b2c4d" is forbidden: exceeded quota
+                omerta-a-1 FailedCreate pods "omerta-a-1-0-f5g6h" is forbidden: exceeded quota
+                omerta-a-1-1-j8k9l FailedScheduling persistentvolumeclaim "nope" not found
+                """;
+        assertEquals(
+                List.of(
+                        "pods \"omerta-a-1-0-b2c4d\" is forbidden: exceeded quota",
+                        "persistentvolumeclaim \"nope\" not found"),
+                Kubernetes.obstacles("omerta-a-1", warnings));
     }
 
     @Test

@@ -15,8 +15,9 @@ class ToolTest {
 
     @Test
     void aProgramThatHangsWithItsOutputOpenIsGivenUp() {
-        InvalidInputException late =
-                assertThrows(InvalidInputException.class, () -> Tool.run(List.of("sleep", "30"), "", 1));
+        InvalidInputException late = assertThrows(
+                InvalidInputException.class,
+                () -> Tool.run(List.of("sleep", "30"), ProcessBuilder.Redirect.PIPE, "", 1));
         assertEquals("sleep gave no answer within 1 s", late.getMessage());
     }
 }
