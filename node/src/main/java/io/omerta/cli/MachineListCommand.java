@@ -65,6 +65,7 @@ final class MachineListCommand implements Callable<Integer> {
             machine.path("refused_places").properties().forEach(place -> terminal.out()
                     .println(machine.path("id").asText() + " was not let to " + DeskClient.printable(place.getKey())
                             + ", " + place.getValue() + " times"));
+            MachineSilence.of(machine).ifPresent(terminal.out()::println);
             if (!machine.path("problem").asText().isEmpty()) {
                 terminal.out()
                         .println(machine.path("id").asText() + ": "

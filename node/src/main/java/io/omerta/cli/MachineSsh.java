@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +26,8 @@ record MachineSsh(Path socket, String id, String key) {
 
     /** The end of a session may be heard of a moment after that of its connections. */
     private static final long NEWS_MILLIS = 500;
+
+    private static final long LOOK_SECONDS = 5;
 
     static MachineSsh to(MachineDeskOptions desk, String id) {
         JsonNode found = desk.ask(DeskClient.command("find").put("id", id));
@@ -87,29 +90,39 @@ record MachineSsh(Path socket, String id, String key) {
     /**
      * Runs {@code ssh} with this program's input and output; gives its exit code.
      *
-     * @param say is told why the machine has ended, if that has broken the connection
+     * @param say is told if the machine falls silent, and why it has ended if that has broken the connection
      */
     int run(boolean terminal, List<String> remote, Consumer<String> say) throws InterruptedException {
-        int exitCode;
+        Process ssh;
         try {
-            exitCode = new ProcessBuilder(command(terminal, remote))
-                    .inheritIO()
-                    .start()
-                    .waitFor();
+            ssh = new ProcessBuilder(command(terminal, remote)).inheritIO().start();
         } catch (IOException e) {
             throw new NodeRefusedException(
                     "ssh is not there; on Debian and Ubuntu \"apt-get install openssh-client\" brings it", e);
         }
+        MachineSilence silence = new MachineSilence(id);
+        while (!ssh.waitFor(LOOK_SECONDS, TimeUnit.SECONDS)) {
+            try {
+                // On a terminal that ssh has taken over, a line does not begin at the margin by itself.
+                silence.news(machines()).ifPresent(news -> say.accept(terminal ? "\r\n" + news + "\r" : news));
+            } catch (IOException | RentException e) {
+                // A node that has stopped ends the connection too.
+            }
+        }
+        int exitCode = ssh.exitValue();
         if (exitCode == BROKEN) {
             Thread.sleep(NEWS_MILLIS);
             try {
-                ending(DeskClient.ask(socket, DeskClient.command("list")).path("machines"), id)
-                        .ifPresent(say);
+                ending(machines(), id).ifPresent(say);
             } catch (IOException | RentException e) {
                 say.accept("the node has stopped, through which the machine is reached");
             }
         }
         return exitCode;
+    }
+
+    private JsonNode machines() throws IOException {
+        return DeskClient.ask(socket, DeskClient.command("list")).path("machines");
     }
 
     /** Why one of the machines of a list does not run any more; nothing if it does. */

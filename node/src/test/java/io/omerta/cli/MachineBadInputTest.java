@@ -1,6 +1,7 @@
 package io.omerta.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +12,7 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.service.NodeFolder;
+import io.omerta.node.service.NodeRefusedException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -337,7 +339,10 @@ class MachineBadInputTest {
         mount(busy);
         try {
             String session = String.valueOf(machineFolders().get(0).getFileName());
+            Path unreadable = Files.write(provider.resolve("names"), new byte[] {-1, -1});
+            assertThrows(NodeRefusedException.class, new NodeFolder(provider)::names);
             List<String> notice = StopNotice.lines(new NodeFolder(provider));
+            Files.delete(unreadable);
             assertEquals(1, notice.size(), notice::toString);
             assertTrue(notice.get(0).startsWith("ends machine " + session.substring(0, 12) + " of "), notice::toString);
             assertEquals(3, exit.get());

@@ -118,6 +118,9 @@ final class DeskCommands implements MachineDesk.Handler {
                     .put("credits_per_hour", Credits.text(rented.microsPerHour()))
                     .put("credits_paid", Credits.text(standing.paidMicros()))
                     .put("problem", standing.problem());
+            if (standing.stage() == Payment.Stage.RUNNING) {
+                tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds));
+            }
             ObjectNode refusals = machine.putObject("refused_places");
             tenant.refusals(rented).forEach(refusals::put);
         }

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -235,6 +236,13 @@ public final class Tenant implements AutoCloseable {
     long silentNanos(Rented rented) {
         Tenancy tenancy = tenancies.get(rented.session());
         return tenancy == null ? Long.MAX_VALUE : tenancy.silentNanos();
+    }
+
+    /** For how long a machine has said nothing, if that is longer than one that is there would. */
+    OptionalLong overdueSeconds(Rented rented) {
+        Tenancy tenancy = tenancies.get(rented.session());
+        long nanos = tenancy == null ? 0 : tenancy.silentNanos();
+        return nanos < Tenancy.FRESH_NANOS ? OptionalLong.empty() : OptionalLong.of(nanos / 1_000_000_000);
     }
 
     /** Lets a machine go on while this node is away. */
