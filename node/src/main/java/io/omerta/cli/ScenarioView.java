@@ -22,6 +22,9 @@ record ScenarioView(Scenario scenario, String variant, int replication) {
     static ScenarioView of(Path file, String variant, int replication) {
         Scenario whole = ScenarioLoader.load(file, List.of());
         if (whole.variants().isEmpty()) {
+            if (!variant.isEmpty()) {
+                throw new InvalidInputException(file + " has no variants; leave out --variant " + variant);
+            }
             return new ScenarioView(whole, "", replication);
         }
         String chosen = variant.isEmpty() ? whole.variants().get(0).name() : variant;

@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import io.omerta.reports.view.Recording;
 import io.omerta.scenarios.load.SuiteLoader;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.TraceFile;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ final class ViewCommand implements Callable<Integer> {
             names = "--replication",
             paramLabel = "N",
             description = "Replication to show, from 0 (default: the first in which something was violated, else 0).")
-    private int replication = -1;
+    private @Nullable Integer replication;
 
     @Option(
             names = "--trace",
@@ -72,14 +73,19 @@ final class ViewCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         boolean perfetto = trace == Trace.PERFETTO;
+        if (replication != null && replication < 0) {
+            throw new InvalidInputException("--replication counts from 0, but was " + replication);
+        }
         Path counterexample = Files.isDirectory(run) ? run.resolve(CounterexampleFile.NAME) : run;
         if (Files.isRegularFile(counterexample) && counterexample.toString().endsWith(".txt")) {
+            refuseChoice("a counterexample");
             CheckCommand.Told told = CheckCommand.told(terminal, counterexample);
             new ViewFile(counterexample.toAbsolutePath().resolveSibling(""), "counterexample")
                     .write(CounterexampleView.of(told.run(), told.protocol().toString()), terminal, perfetto);
         } else if (Files.isRegularFile(run)) {
-            ScenarioView.of(run, variant, Math.max(0, replication)).write(out, terminal, perfetto);
+            ScenarioView.of(run, variant, replicationOr(0)).write(out, terminal, perfetto);
         } else if (LiveView.isOfNodes(run)) {
+            refuseChoice("what live nodes have recorded");
             Recording recording =
                     LiveView.of(LiveView.nodes(run), NodeIdentityOptions.firstLine(passphraseFile), terminal);
             new ViewFile(run, "recording").write(recording, terminal, perfetto);
@@ -87,6 +93,17 @@ final class ViewCommand implements Callable<Integer> {
             run(perfetto);
         }
         return CliExit.HELD.code();
+    }
+
+    private int replicationOr(int otherwise) {
+        return replication == null ? otherwise : replication;
+    }
+
+    private void refuseChoice(String shown) {
+        if (!variant.isEmpty() || replication != null) {
+            throw new InvalidInputException(
+                    shown + " has no variants or replications; leave out --variant and --replication");
+        }
     }
 
     /** A run that was cut off has no traces; its scenario is enough to see what happens in it. */
@@ -98,9 +115,9 @@ final class ViewCommand implements Callable<Integer> {
                             + (RunDirectory.isSummary(run)
                                     ? " sums up a sweep; its scenario is run as it is written, at none of the points"
                                     : " is not whole; its scenario is run again from the beginning"));
-            ScenarioView.of(scenario, variant, Math.max(0, replication)).write(out, terminal, perfetto);
+            ScenarioView.of(scenario, variant, replicationOr(0)).write(out, terminal, perfetto);
         } else {
-            new RunView(run, variant, replication).write(terminal, perfetto);
+            new RunView(run, variant, replicationOr(-1)).write(terminal, perfetto);
         }
     }
 }

@@ -71,6 +71,7 @@ class ViewCommandTest {
                 .forEach(name ->
                         assertTrue(trace.at("/states/1").has(name.asText()), name + " has a value in every state"));
 
+        assertEquals(3, omerta("view", out.toString(), "--replication", "1"));
         assertEquals(0, omerta("view", out.toString()));
         JsonNode shown = head(out.resolve("view-counterexample.html"));
         assertEquals("[\"Caller\",\"Host\"]", shown.get("nodes").toString());
@@ -85,6 +86,17 @@ class ViewCommandTest {
         assertEquals(0, omerta("view", scenario.toString(), "--out", folder.toString()), transcript.err());
 
         assertEquals(20, head(folder.resolve("small/view-0.html")).get("nodes").size());
+    }
+
+    @Test
+    void whatIsNotThereIsNotReplacedByTheFirstThatIs() {
+        String scenario =
+                SmallScenario.write(folder, "found.yaml", SmallScenario.GOSSIP).toString();
+
+        assertEquals(3, omerta("view", scenario, "--variant", "few", "--out", folder.toString()));
+        assertTrue(transcript.err().contains("has no variants; leave out --variant few"), transcript.err());
+        assertEquals(3, omerta("view", scenario, "--replication=-1", "--out", folder.toString()));
+        assertTrue(transcript.err().contains("--replication counts from 0"), transcript.err());
     }
 
     @Test
