@@ -44,7 +44,10 @@ final class CheckText {
         print(
                 "noticed",
                 report.notices().entrySet().stream()
-                        .map(notice -> notice.getKey() + " (" + notice.getValue() + " times)")
+                        .map(notice -> notice.getKey()
+                                + (notice.getValue() == 1
+                                        ? " (once)"
+                                        : String.format(Locale.ROOT, " (%,d times)", notice.getValue())))
                         .toList());
     }
 
