@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Opens a port of this computer that leads to a machine. */
@@ -27,16 +28,26 @@ final class MachineForwardCommand implements Callable<Integer> {
             description = "Of this computer, 0 for any free one, and of the machine.")
     private String ports = "";
 
+    @Option(
+            names = "--close",
+            description = "Close the port of this computer again; that of the machine need not be named.")
+    private boolean close;
+
     MachineForwardCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() {
-        if (!ports.matches("[0-9]{1,5}:[0-9]{1,5}")) {
+        if (!ports.matches("[0-9]{1,5}(:[0-9]{1,5})" + (close ? "?" : ""))) {
             throw new InvalidInputException("two ports are written like 8080:80, not \"" + ports + "\"");
         }
         String[] each = ports.split(":", -1);
+        if (close) {
+            desk.ask(DeskClient.command("close_forward").put("id", id).put("local_port", Integer.parseInt(each[0])));
+            terminal.out().println("closed 127.0.0.1:" + each[0]);
+            return CliExit.HELD.code();
+        }
         int port = desk.ask(DeskClient.command("forward")
                         .put("id", id)
                         .put("local_port", Integer.parseInt(each[0]))

@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 /** Lists the machines that this node has rented. */
 @Command(
         name = "list",
-        description = "Show what is rented, until when and at what cost, and where a machine was not let.",
+        description =
+                "Show what is rented, until when and at what cost, its forwarded ports, and where a machine was not let.",
         sortOptions = false)
 final class MachineListCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -65,6 +66,9 @@ final class MachineListCommand implements Callable<Integer> {
             machine.path("refused_places").properties().forEach(place -> terminal.out()
                     .println(machine.path("id").asText() + " was not let to " + DeskClient.printable(place.getKey())
                             + ", " + place.getValue() + " times"));
+            machine.path("forwarded_ports").properties().forEach(port -> terminal.out()
+                    .println("127.0.0.1:" + port.getKey() + " leads to port " + port.getValue() + " of "
+                            + machine.path("id").asText()));
             MachineSilence.of(machine).ifPresent(terminal.out()::println);
             if (!machine.path("problem").asText().isEmpty()) {
                 terminal.out()

@@ -3,10 +3,10 @@ package io.omerta.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.file.FileTrouble;
-import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.service.PeerNames;
+import io.omerta.node.wallet.Amount;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -138,7 +138,7 @@ final class MachineWishOptions {
         allow.forEach(places::add);
         if (!priceMax.isEmpty()) {
             try {
-                command.put("micros_per_hour_max", Credits.parse(priceMax));
+                command.put("micros_per_hour_max", Amount.micros(priceMax));
             } catch (IllegalArgumentException e) {
                 throw new InvalidInputException("--price-max: " + e.getMessage());
             }

@@ -4,8 +4,8 @@ import io.omerta.cli.agent.AgentServer;
 import io.omerta.cli.agent.AgentTool;
 import io.omerta.cli.agent.MachineTools;
 import io.omerta.cli.agent.ScenarioTools;
-import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.wallet.Amount;
 import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ final class McpCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         long limit;
         try {
-            limit = Credits.parse(spend);
+            limit = Amount.micros(spend);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException("--spend: " + e.getMessage());
         }

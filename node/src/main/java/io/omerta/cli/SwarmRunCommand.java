@@ -2,8 +2,8 @@ package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.DeskClient;
+import io.omerta.node.wallet.Amount;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.nio.file.Path;
 import java.util.List;
@@ -101,7 +101,7 @@ final class SwarmRunCommand implements Callable<Integer> {
         order.set("machine", wish.command(desk.folder().names()));
         if (!sum.isEmpty()) {
             try {
-                order.put("micros_max", Credits.parse(sum));
+                order.put("micros_max", Amount.micros(sum));
             } catch (IllegalArgumentException e) {
                 throw new InvalidInputException("--sum: " + e.getMessage());
             }

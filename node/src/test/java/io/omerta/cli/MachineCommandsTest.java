@@ -3,6 +3,7 @@ package io.omerta.cli;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,9 +19,13 @@ import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.PortPipe;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.service.NodeFolder;
+import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,7 +151,7 @@ class MachineCommandsTest {
                 1_000 * Credits.MICROS,
                 Stream.of("free", "locked", "deposit", "spent", "fees_paid")
                         .mapToLong(part ->
-                                Credits.parse(wallet.path(part + "_credits").asText()))
+                                Amount.micros(wallet.path(part + "_credits").asText()))
                         .sum(),
                 wallet::toString);
     }
@@ -188,6 +193,24 @@ class MachineCommandsTest {
         assertEquals("SSH-2.0", new String(pipe.getInputStream().readNBytes(7), StandardCharsets.UTF_8));
         pipe.getOutputStream().close();
         assertEquals(0, pipe.waitFor());
+    }
+
+    @Test
+    void aForwardedPortIsListedUntilItIsClosed() throws IOException {
+        String address = output(consumer, "machine", "forward", id, "0:22").strip();
+        int port = Integer.parseInt(address.substring(address.indexOf(':') + 1));
+        assertTrue(output(consumer, "machine", "list").contains(address + " leads to port 22 of " + id));
+        try (Socket open = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            assertEquals("SSH-2.0", new String(open.getInputStream().readNBytes(7), StandardCharsets.UTF_8));
+        }
+
+        output(consumer, "machine", "forward", id, "" + port, "--close");
+
+        assertFalse(output(consumer, "machine", "list").contains(address));
+        assertThrows(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+        assertTrue(said(3, consumer, "machine", "forward", id, "" + port, "--close")
+                .err()
+                .contains("does not lead to"));
     }
 
     @Test

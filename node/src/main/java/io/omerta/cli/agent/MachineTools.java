@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.machine.MachineSize;
-import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.RentingSteps;
 import io.omerta.node.rent.Wish;
+import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -135,8 +135,8 @@ public final class MachineTools {
 
     private ObjectNode withMoney() throws IOException {
         return JSON.createObjectNode()
-                .put("credits_left", Credits.text(spending.leftMicros()))
-                .put("credits_in_24_hours", Credits.text(spending.limitMicros()));
+                .put("credits_left", Amount.text(spending.leftMicros()))
+                .put("credits_in_24_hours", Amount.text(spending.limitMicros()));
     }
 
     private String rent(ToolArguments arguments, Consumer<String> say) throws IOException {
@@ -162,7 +162,7 @@ public final class MachineTools {
         } catch (RentException e) {
             throw microsPerHour < priceMax && isBelowAllOffers(microsPerHour)
                     ? new ToolException(
-                            "what you may still spend is " + Credits.text(microsPerHour)
+                            "what you may still spend is " + Amount.text(microsPerHour)
                                     + " credits an hour for so long a time, and every machine costs more: ask for fewer minutes")
                     : e;
         } finally {
@@ -176,14 +176,14 @@ public final class MachineTools {
         }
         JsonNode machine = entry(id);
         spending.rented(
-                reservation, id, Credits.parse(machine.path("credits_per_hour").asText()));
+                reservation, id, Amount.micros(machine.path("credits_per_hour").asText()));
         return withMoney().setAll((ObjectNode) machine).toPrettyString();
     }
 
     /** What an hour of a machine costs; the most that it may if the node does not say. */
     private long priceOf(String id, long microsPerHourMax) {
         try {
-            return Credits.parse(entry(id).path("credits_per_hour").asText());
+            return Amount.micros(entry(id).path("credits_per_hour").asText());
         } catch (IOException | ToolException unknown) {
             return microsPerHourMax;
         }
@@ -192,7 +192,7 @@ public final class MachineTools {
     private boolean isBelowAllOffers(long microsPerHour) throws IOException {
         JsonNode offers = machines.offers();
         for (JsonNode offer : offers) {
-            if (Credits.parse(offer.path("credits_per_hour").asText()) <= microsPerHour) {
+            if (Amount.micros(offer.path("credits_per_hour").asText()) <= microsPerHour) {
                 return false;
             }
         }
@@ -201,7 +201,7 @@ public final class MachineTools {
 
     private static long priceMax(ToolArguments arguments) {
         try {
-            return arguments.has("price_max") ? Credits.parse(arguments.text("price_max")) : Long.MAX_VALUE;
+            return arguments.has("price_max") ? Amount.micros(arguments.text("price_max")) : Long.MAX_VALUE;
         } catch (IllegalArgumentException e) {
             throw new ToolException("price_max: " + e.getMessage());
         }
@@ -311,7 +311,7 @@ public final class MachineTools {
         String id = mine(arguments);
         machines.release(id);
         spending.released(id);
-        return "machine " + id + " is given back; you may still spend " + Credits.text(spending.leftMicros())
+        return "machine " + id + " is given back; you may still spend " + Amount.text(spending.leftMicros())
                 + " credits";
     }
 }

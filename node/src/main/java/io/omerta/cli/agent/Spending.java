@@ -2,7 +2,7 @@ package io.omerta.cli.agent;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.omerta.node.rent.Credits;
+import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -72,8 +72,8 @@ final class Spending {
             long left = left(entries);
             long rate = Math.min(most, Math.floorDiv(Math.multiplyExact(left, 3_600L), seconds));
             if (rate < 1) {
-                throw new ToolException("agents may spend " + Credits.text(limitMicros) + " credits in 24 hours, and "
-                        + Credits.text(left)
+                throw new ToolException("agents may spend " + Amount.text(limitMicros) + " credits in 24 hours, and "
+                        + Amount.text(left)
                         + " are left; release a machine, rent for a shorter time, or ask the owner of this node, who"
                         + " sets the limit with --spend");
             }

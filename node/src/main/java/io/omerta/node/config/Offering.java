@@ -1,7 +1,8 @@
 package io.omerta.node.config;
 
 import io.omerta.node.machine.MachineSize;
-import java.math.BigDecimal;
+import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.money.MoneyTerms;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
@@ -59,10 +60,12 @@ final class Offering {
 
     /** In millionths. */
     static long credits(String text) {
-        if (text.matches("[0-9]{1,7}(\\.[0-9]{1,6})?") && new BigDecimal(text).signum() > 0) {
-            return new BigDecimal(text).movePointRight(6).longValueExact();
+        long micros = Amount.micros(text);
+        if (micros == 0 || micros > MoneyTerms.RATE_MAX) {
+            throw new IllegalArgumentException(
+                    "a price is above 0 and at most " + Amount.text(MoneyTerms.RATE_MAX) + " credits");
         }
-        throw new IllegalArgumentException("a price is written like 2 or 0.25, and nothing is rented out for nothing");
+        return micros;
     }
 
     /** Nothing stands for any. */

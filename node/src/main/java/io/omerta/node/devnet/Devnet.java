@@ -11,10 +11,10 @@ import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.recording.Replay;
-import io.omerta.node.rent.Credits;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.RunningNode;
+import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
@@ -117,7 +117,7 @@ public final class Devnet implements AutoCloseable {
      * @throws NodeRefusedException as above
      */
     public static Devnet found(Path folder, List<byte[]> identities, Founding founding, long microsPerHour) {
-        return found(folder, identities, founding, CONFIG.replace("price: 2", "price: " + Credits.text(microsPerHour)));
+        return found(folder, identities, founding, CONFIG.replace("price: 2", "price: " + Amount.text(microsPerHour)));
     }
 
     private static Devnet found(Path folder, List<byte[]> identities, Founding founding, String config) {

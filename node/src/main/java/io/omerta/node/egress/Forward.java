@@ -15,9 +15,13 @@ import java.net.InetSocketAddress;
 /** A port of this computer, for its own programs alone, that leads to a port of a machine. */
 public final class Forward {
     private final Channel server;
+    private final int port;
+    private final int machinePort;
 
-    private Forward(Channel server) {
+    private Forward(Channel server, int machinePort) {
         this.server = server;
+        this.port = ((InetSocketAddress) server.localAddress()).getPort();
+        this.machinePort = machinePort;
     }
 
     /**
@@ -48,13 +52,18 @@ public final class Forward {
                             + bound.cause().getMessage(),
                     bound.cause());
         }
-        return new Forward(bound.channel());
+        return new Forward(bound.channel(), machinePort);
     }
 
     public int port() {
-        return ((InetSocketAddress) server.localAddress()).getPort();
+        return port;
     }
 
+    public int machinePort() {
+        return machinePort;
+    }
+
+    /** Takes no more connections; those that there are go on. */
     public void close() {
         ChannelFuture unused = server.close();
     }

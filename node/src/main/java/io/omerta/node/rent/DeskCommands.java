@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.egress.PrivateNetwork;
 import io.omerta.node.swarm.Jobs;
 import io.omerta.node.tunnel.Tunnels;
+import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -49,6 +50,10 @@ final class DeskCommands implements MachineDesk.Handler {
                             "port",
                             tenant.tenancy(id)
                                     .forward(port(request, "local_port", 0), port(request, "machine_port", 1)));
+            case "close_forward" -> {
+                tenant.tenancy(id).closeForward(port(request, "local_port", 1));
+                yield object();
+            }
             case "find" -> rented(tenant.tenancy(id).rented);
             case "connect" -> {
                 connections.open(tenant.tenancy(id), port(request, "machine_port", 1), request, client);
@@ -83,7 +88,7 @@ final class DeskCommands implements MachineDesk.Handler {
                 .put("memory_bytes", offer.memoryBytes())
                 .put("scratch_bytes", offer.scratchBytes())
                 .put("hours", offer.hours())
-                .put("credits_per_hour", Credits.text(offer.microsPerHour()))
+                .put("credits_per_hour", Amount.text(offer.microsPerHour()))
                 .put("confined", offer.confined())
                 .put("accelerator", offer.speed().accelerator())
                 .put("boot_seconds", (offer.speed().bootMillis() + 999) / 1_000)
@@ -96,7 +101,7 @@ final class DeskCommands implements MachineDesk.Handler {
                 .put("session", rented.session().toHex())
                 .put("provider", rented.provider().toHex())
                 .put("key", tenant.key().file().toAbsolutePath().toString())
-                .put("credits_per_hour", Credits.text(rented.microsPerHour()));
+                .put("credits_per_hour", Amount.text(rented.microsPerHour()));
     }
 
     private ObjectNode list() {
@@ -115,12 +120,15 @@ final class DeskCommands implements MachineDesk.Handler {
                     .put("state", standing.stage().name().toLowerCase(Locale.ROOT))
                     .put("since", Instant.ofEpochMilli(rented.sinceMillis()).toString())
                     .put("seconds", rented.seconds())
-                    .put("credits_per_hour", Credits.text(rented.microsPerHour()))
-                    .put("credits_paid", Credits.text(standing.paidMicros()))
+                    .put("credits_per_hour", Amount.text(rented.microsPerHour()))
+                    .put("credits_paid", Amount.text(standing.paidMicros()))
                     .put("problem", standing.problem());
             if (standing.stage() == Payment.Stage.RUNNING) {
                 tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds));
             }
+            ObjectNode forwards = machine.putObject("forwarded_ports");
+            tenant.forwards(rented)
+                    .forEach(forward -> forwards.put(Integer.toString(forward.port()), forward.machinePort()));
             ObjectNode refusals = machine.putObject("refused_places");
             tenant.refusals(rented).forEach(refusals::put);
         }

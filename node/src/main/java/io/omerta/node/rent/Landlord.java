@@ -8,6 +8,8 @@ import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.Order;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.QemuMachines;
+import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
@@ -41,7 +43,7 @@ public final class Landlord implements AutoCloseable {
 
     private static final String TOO_SHORT = "it pays for less than ten minutes";
     private static final long HOUR_SECONDS = 3_600;
-    static final long RATE_MAX = 10_000_000_000_000L;
+    static final long RATE_MAX = MoneyTerms.RATE_MAX;
 
     /** Of promises that nothing has come of: they take no place, so anybody can have any number. */
     private static final int FAILED_MAX = 256;
@@ -251,7 +253,7 @@ public final class Landlord implements AutoCloseable {
             return "its sessions last at most " + offered.hours() + " h";
         }
         if (question.number("micros_per_hour") < offered.microsPerHour()) {
-            return "its price is " + Credits.text(offered.microsPerHour()) + " credits an hour";
+            return "its price is " + Amount.text(offered.microsPerHour()) + " credits an hour";
         }
         if (!offered.parts().isEmpty()
                 && !order.image().parts().stream()
@@ -348,8 +350,8 @@ public final class Landlord implements AutoCloseable {
             return "no machine is reserved for it";
         }
         if (microsPerHour < promise.microsPerHour) {
-            return "the price is " + Credits.text(promise.microsPerHour) + " credits an hour, not "
-                    + Credits.text(microsPerHour);
+            return "the price is " + Amount.text(promise.microsPerHour) + " credits an hour, not "
+                    + Amount.text(microsPerHour);
         }
         if (microsPerHour > RATE_MAX) {
             return "nobody pays so much";

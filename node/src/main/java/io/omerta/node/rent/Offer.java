@@ -1,6 +1,7 @@
 package io.omerta.node.rent;
 
 import io.omerta.node.machine.QemuMachines;
+import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 
@@ -85,7 +86,7 @@ public record Offer(
             return "is another provider's";
         }
         if (microsPerHour > wish.microsPerHourMax()) {
-            return "costs " + Credits.text(microsPerHour) + " credits an hour";
+            return "costs " + Amount.text(microsPerHour) + " credits an hour";
         }
         if (cpus < wish.size().cpus()) {
             return "has " + cpus + " processors";
@@ -114,7 +115,7 @@ public record Offer(
         }
         if (offers.stream().anyMatch(offer -> offer.suits(wish))) {
             return new RentException("all machines of up to "
-                    + Credits.text(bound(wish, offers).microsPerHourMax())
+                    + Amount.text(bound(wish, offers).microsPerHourMax())
                     + " credits an hour are taken; try again later, or allow dearer ones with --price-max");
         }
         List<String> lacking = offers.stream()

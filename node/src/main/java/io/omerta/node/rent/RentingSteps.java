@@ -2,6 +2,7 @@ package io.omerta.node.rent;
 
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Image;
+import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.wire.ByteString;
@@ -160,7 +161,7 @@ public final class RentingSteps {
                         .with("scratch", wish.size().scratchBytes())
                         .with("seconds", wish.seconds())
                         .with("micros_per_hour", offer.microsPerHour()));
-        say.line("reserved with " + name(offer) + " at " + Credits.text(offer.microsPerHour()) + " credits an hour");
+        say.line("reserved with " + name(offer) + " at " + Amount.text(offer.microsPerHour()) + " credits an hour");
         long until = System.nanoTime() + FETCH_NANOS;
         long toldAt = System.nanoTime();
         long fetched = 0;
@@ -203,7 +204,7 @@ public final class RentingSteps {
         Tenancy tenancy = tenant.begin(rented);
         boolean up = false;
         try {
-            say.line("locking " + Credits.text(amount) + " credits");
+            say.line("locking " + Amount.text(amount) + " credits");
             ports.payment()
                     .begin(new Payment.Purchase(
                             rented.session(),

@@ -7,6 +7,7 @@ import io.omerta.node.egress.EgressRules;
 import io.omerta.node.swarm.Job;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.Jobs;
+import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -98,7 +99,7 @@ final class SwarmCommands {
                 .put("waiting_for", view.waitingFor())
                 .put("handed_over", view.isHandedOver())
                 .put("goes_on_alone", view.isAlone())
-                .put("credits_at_most", Credits.text(view.spentMicros()))
+                .put("credits_at_most", Amount.text(view.spentMicros()))
                 .put("results", job.results().toAbsolutePath().toString())
                 .put("lines_ever", view.linesEver());
         ArrayNode ends = answer.putArray("ends");

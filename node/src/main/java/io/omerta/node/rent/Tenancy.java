@@ -143,6 +143,30 @@ final class Tenancy {
         return forward.port();
     }
 
+    /** The ports of this computer that lead to the machine, in the order of their opening. */
+    List<Forward> forwards() {
+        synchronized (forwards) {
+            return List.copyOf(forwards);
+        }
+    }
+
+    /** Closes such a port. */
+    void closeForward(int localPort) {
+        Forward forward;
+        synchronized (forwards) {
+            forward = forwards.stream()
+                    .filter(each -> each.port() == localPort)
+                    .findFirst()
+                    .orElseThrow(() -> new RentException("port " + localPort + " does not lead to the machine "
+                            + rented.id() + "; \"omerta machine list\" shows those that do"));
+            forwards.remove(forward);
+        }
+        boolean unused = onLoop(() -> {
+            forward.close();
+            return true;
+        });
+    }
+
     /** Leads a connection to a port of the machine; the channel belongs to the tunnels' thread. */
     void connect(int port, DuplexChannel channel, Runnable opened, Runnable whole, Consumer<Reason> failed) {
         tunnels.run(() -> egress.call(port, channel, opened, whole, failed));

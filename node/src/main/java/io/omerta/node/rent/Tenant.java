@@ -1,6 +1,7 @@
 package io.omerta.node.rent;
 
 import io.omerta.node.egress.EgressRules;
+import io.omerta.node.egress.Forward;
 import io.omerta.node.egress.Names;
 import io.omerta.node.egress.PrivateNetwork;
 import io.omerta.node.machine.CloudDisk;
@@ -350,6 +351,11 @@ public final class Tenant implements AutoCloseable {
     public Map<String, Long> refusals(Rented rented) {
         Tenancy tenancy = tenancies.get(rented.session());
         return tenancy == null ? Map.of() : tenancy.refusals();
+    }
+
+    List<Forward> forwards(Rented rented) {
+        Tenancy tenancy = tenancies.get(rented.session());
+        return tenancy == null ? List.of() : tenancy.forwards();
     }
 
     /** The end of a machine's console. */

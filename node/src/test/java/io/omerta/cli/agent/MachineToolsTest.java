@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.wallet.Amount;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +110,7 @@ class MachineToolsTest {
     void aMachineThatRanAndLetNobodyInCountsWithItsTime() throws Exception {
         node.refuseAfterBoot("the machine runs, but its SSH server does not answer");
         assertThrows(RentException.class, () -> call("machine_rent", Map.of("minutes", 30)));
-        long left = Credits.parse(
+        long left = Amount.micros(
                 json("machine_offers", Map.of()).path("credits_left").asText());
         assertTrue(left < 10 * Credits.MICROS && left > 9.9 * Credits.MICROS, "" + left);
     }
