@@ -1,4 +1,3 @@
-# yaml-language-server: $schema=../../scenario.schema.json
 schema_version: 1
 title: Three tellers, and a fourth
 plugins: [Bank.java]

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.ObjectSchema;
@@ -84,6 +85,7 @@ public final class Schema {
         document.put("$schema", DRAFT);
         document.put("title", title);
         document.putAll(root.jsonSchema(extensions).members());
+        document.put("patternProperties", Map.of("^" + YamlReader.EXTENSION, true));
         return JSON.<JsonNode>valueToTree(document).toPrettyString() + "\n";
     }
 }

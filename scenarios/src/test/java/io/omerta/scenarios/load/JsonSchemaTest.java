@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaLocation;
@@ -75,6 +76,13 @@ class JsonSchemaTest {
             }
         }
         assertTrue(rejected > 50 && accepted > 0, rejected + " rejected, " + accepted + " accepted");
+    }
+
+    @Test
+    void aKeyThatHoldsWhatIsUsedSeveralTimesIsAccepted() {
+        ObjectNode scenario = (ObjectNode) json(tree(VALID.get(0)));
+        scenario.putObject("x-slow").put("processing_delay", "200 ms");
+        assertEquals(List.of(), SCHEMA.validate(scenario));
     }
 
     @Test

@@ -38,7 +38,9 @@ public final class YamlReader {
     private static final int LARGEST = 1 << 20;
 
     private static final String MERGE = "<<";
-    private static final String EXTENSION = "x-";
+
+    /** How the keys of a document begin that are left out. */
+    public static final String EXTENSION = "x-";
 
     private final Source source;
     private final Problems problems;
