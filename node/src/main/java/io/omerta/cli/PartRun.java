@@ -12,6 +12,7 @@ import io.omerta.scenarios.shard.Shard;
 import io.omerta.scenarios.shard.ShardRun;
 import io.omerta.scenarios.shard.StudyHeader;
 import io.omerta.sim.replication.CancellationToken;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -35,7 +36,7 @@ record PartRun(
     }
 
     /**
-     * Runs one part, then those that nobody has begun: to start a Java and to warm it up takes seconds of processor time, which
+     * Runs one part, then those that nobody runs: to start a Java and to warm it up takes seconds of processor time, which
      * a process that is warm spares the next. Without locks it keeps to its own, since the process of another part
      * could not tell that this one is writing its file.
      */
@@ -45,7 +46,7 @@ record PartRun(
             int parts = PartFile.hasLocks(folder) ? own.count() : 1;
             for (int i = 0; i < parts && exit == CliExit.HELD; i++) {
                 Shard part = new Shard((own.number() - 1 + i) % own.count() + 1, own.count());
-                if (i == 0 || PartFile.isUntouched(folder.resolve(part.fileName()))) {
+                if (i == 0 || !Files.exists(folder.resolve(part.fileName()))) {
                     try {
                         exit = run(part, interruption.token());
                     } catch (PartFile.TakenException meanwhile) {

@@ -35,7 +35,7 @@ final class StudyOptions {
             "--pod-memory",
             FOLDER);
 
-    /** Makes a process that is warm run parts that nobody has begun, after its own. */
+    /** Makes a process that is warm run parts that nobody runs, after its own. */
     static final String OTHERS = "--and-others";
 
     private static final Set<String> FLAGS = Set.of("--json", OTHERS);
@@ -50,7 +50,7 @@ final class StudyOptions {
     @Option(
             names = OTHERS,
             description =
-                    "With --shard: go on with parts that nobody has begun in the same folder, since a process that is warm"
+                    "With --shard: go on with parts that nobody runs in the same folder, since a process that is warm"
                             + " is quicker than a new one.")
     private boolean others;
 

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -168,17 +170,19 @@ class MergeCommandTest {
     }
 
     @Test
-    void aWarmProcessGoesOnWithPartsThatNobodyHasBegun() throws IOException {
+    void aWarmProcessGoesOnWithPartsThatNobodyRuns() throws IOException {
         Path scenario = scenario(GRID);
         omerta("sweep", scenario, "parts", "--shard", "1/4");
         Path parts = parts("parts");
-        Files.createFile(parts.resolve("3-of-4.part.running"));
+        Files.createFile(parts.resolve("4-of-4.part.running")); // of a node that was lost
 
-        assertEquals(0, omerta("sweep", scenario, "parts", "--shard", "2/4", "--and-others"), transcript.err());
+        try (FileChannel other = FileChannel.open(
+                parts.resolve("3-of-4.part.running"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            assertTrue(other.lock().isValid());
+            assertEquals(0, omerta("sweep", scenario, "parts", "--shard", "2/4", "--and-others"), transcript.err());
+        }
         assertTrue(Files.exists(parts.resolve("4-of-4.part")));
         assertTrue(Files.notExists(parts.resolve("3-of-4.part")));
-        assertEquals(0, omerta("sweep", scenario, "parts", "--shard", "3/4", "--and-others"), transcript.err());
-        assertTrue(Files.exists(parts.resolve("3-of-4.part")));
     }
 
     @ParameterizedTest

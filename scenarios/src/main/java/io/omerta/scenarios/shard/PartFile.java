@@ -130,11 +130,6 @@ public final class PartFile implements AutoCloseable {
         }
     }
 
-    /** Whether nobody has begun a part. */
-    public static boolean isUntouched(Path file) {
-        return !Files.exists(growing(file)) && !Files.exists(file);
-    }
-
     /** Whether the file system of a folder has locks: those of some clusters have none. */
     public static boolean hasLocks(Path folder) {
         try {
