@@ -104,7 +104,8 @@ record MachineSsh(Path socket, String id, String key) {
         while (!ssh.waitFor(LOOK_SECONDS, TimeUnit.SECONDS)) {
             try {
                 // On a terminal that ssh has taken over, a line does not begin at the margin by itself.
-                silence.news(machines()).ifPresent(news -> say.accept(terminal ? "\r\n" + news + "\r" : news));
+                silence.news(DeskClient.rented(socket))
+                        .ifPresent(news -> say.accept(terminal ? "\r\n" + news + "\r" : news));
             } catch (IOException | RentException e) {
                 // A node that has stopped ends the connection too.
             }
@@ -113,16 +114,12 @@ record MachineSsh(Path socket, String id, String key) {
         if (exitCode == BROKEN) {
             Thread.sleep(NEWS_MILLIS);
             try {
-                ending(machines(), id).ifPresent(say);
+                ending(DeskClient.rented(socket), id).ifPresent(say);
             } catch (IOException | RentException e) {
                 say.accept("the node has stopped, through which the machine is reached");
             }
         }
         return exitCode;
-    }
-
-    private JsonNode machines() throws IOException {
-        return DeskClient.ask(socket, DeskClient.command("list")).path("machines");
     }
 
     /** Why one of the machines of a list does not run any more; nothing if it does. */

@@ -33,14 +33,14 @@ final class StopNotice {
         List<String> lines = new ArrayList<>();
         UnaryOperator<String> named = names(node);
         try {
-            for (JsonNode machine : machines(node, "rented_out")) {
+            for (JsonNode machine : rentedOut(node)) {
                 lines.add("ends machine " + machine.path("session").asText().substring(0, ID_DIGITS) + " of "
                         + named.apply(machine.path("consumer").asText()) + ": "
                         + machine.path("state").asText() + ", "
                         + (machine.path("memory_bytes").asLong() >> 20) + " MiB, for "
                         + NodeMachinesCommand.age(machine));
             }
-            for (JsonNode machine : machines(node, "list")) {
+            for (JsonNode machine : DeskClient.rented(node.machineSocket())) {
                 if (machine.path("state").asText().equals("running")) {
                     lines.add("leaves the rented machine " + machine.path("id").asText()
                             + " without a network; unless its job is detached, it stands still within a minute and is"
@@ -62,7 +62,8 @@ final class StopNotice {
         }
     }
 
-    private static JsonNode machines(NodeFolder node, String command) throws IOException {
-        return DeskClient.ask(node.machineSocket(), DeskClient.command(command)).path("machines");
+    private static JsonNode rentedOut(NodeFolder node) throws IOException {
+        return DeskClient.ask(node.machineSocket(), DeskClient.command("rented_out"))
+                .path("machines");
     }
 }

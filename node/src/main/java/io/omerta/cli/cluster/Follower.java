@@ -77,10 +77,10 @@ public final class Follower {
         TreeSet<Integer> missing = study.missing();
         String job = missing.isEmpty() ? "" : jobUnderWay();
         while (!missing.isEmpty()) {
-            if (user.isGone() && job.isEmpty()) {
-                return false;
-            }
             if (job.isEmpty()) {
+                if (user.isGone()) {
+                    return false;
+                }
                 forgetExitCodes();
                 write(optionsFile(), options);
                 job = cluster.submit(study, missing);
@@ -149,13 +149,7 @@ public final class Follower {
                     cluster.cancel(job); // tasks that wait to find out that nothing is left for them
                     return true;
                 }
-                for (String obstacle : state.obstacles()) {
-                    if (said.size() < MOST_OBSTACLES && said.add(obstacle)) {
-                        user.note("job " + job + " waits: " + obstacle);
-                    }
-                }
-                user.progress(
-                        there + " of " + study.shards() + " parts, " + state.active() + " wait or run in job " + job);
+                tell(job, state, there, said);
             } catch (InvalidInputException silence) {
                 if (there == study.shards()) {
                     return true;
@@ -170,6 +164,16 @@ public final class Follower {
             pauseMillis = Math.min(LONGEST_PAUSE * shortestWaitMillis, pauseMillis * 5 / 4);
         } while (pause(pauseMillis));
         return false;
+    }
+
+    /** @param said the obstacles that the user has heard of; new ones are added */
+    private void tell(String job, JobState state, int there, Set<String> said) {
+        for (String obstacle : state.obstacles()) {
+            if (said.size() < MOST_OBSTACLES && said.add(obstacle)) {
+                user.note("job " + job + " waits: " + obstacle);
+            }
+        }
+        user.progress(there + " of " + study.shards() + " parts, " + state.active() + " wait or run in job " + job);
     }
 
     private boolean pause(long millis) {

@@ -85,6 +85,11 @@ public final class DeskClient implements Closeable {
         }
     }
 
+    /** The machines that the node has rented. */
+    public static JsonNode rented(Path socket) throws IOException {
+        return ask(socket, command("list")).path("machines");
+    }
+
     /** The connection, after a command that gave it away. */
     public SocketChannel channel() {
         return channel;

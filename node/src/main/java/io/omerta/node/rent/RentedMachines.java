@@ -44,7 +44,7 @@ public final class RentedMachines implements AutoCloseable {
 
     /** What is rented, and what it has cost: the fields of {@code omerta machine list --json}. */
     public JsonNode list() throws IOException {
-        return DeskClient.ask(socket, DeskClient.command("list")).path("machines");
+        return DeskClient.rented(socket);
     }
 
     /**
