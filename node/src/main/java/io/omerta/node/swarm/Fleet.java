@@ -43,7 +43,7 @@ public interface Fleet {
          */
         int run(String line, Reader reader) throws IOException;
 
-        /** Lets {@link #run} fail soon. */
+        /** Lets a {@link #run} that has begun fail soon; a later one may go through. */
         void interrupt();
 
         /** Why the machine cannot be used any more, or an empty text. */

@@ -171,6 +171,10 @@ public final class Job implements AutoCloseable {
                 return;
             }
         }
+        // A machine that was interrupted just before it began to wait for a task would be paid until that task ends.
+        while (unwanted && hasMachines() && pause(tickMillis)) {
+            stopWork();
+        }
     }
 
     /** Goes on with the machines that an earlier life has rented. */
@@ -481,6 +485,10 @@ public final class Job implements AutoCloseable {
             unwanted = true;
             stopWork();
         }
+    }
+
+    private synchronized boolean hasMachines() {
+        return !machines.isEmpty();
     }
 
     private void stopWork() {

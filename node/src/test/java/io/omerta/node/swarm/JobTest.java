@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -287,11 +288,30 @@ class JobTest {
     @Test
     void theEndOfAJobEndsItsMachines() throws Exception {
         fleet.add(1, 2);
-        start(4, "sleep 30; echo", 2, Long.MAX_VALUE, false);
+        start(4, whileTheTestLasts(), 2, Long.MAX_VALUE, false);
         await(view -> view.running() == 2);
         job.end();
         await(view -> fleet.rented() == 0);
         assertEquals(Job.State.ENDED, job.state());
+    }
+
+    @Test
+    void aJobThatEndsJustBeforeATaskBeginsDoesNotPayForThatTask() throws Exception {
+        Semaphore mayBegin = new Semaphore(0);
+        fleet.beforeCommand = mayBegin::acquireUninterruptibly;
+        fleet.add(1, 1);
+        start(1, whileTheTestLasts(), 1, Long.MAX_VALUE, false);
+        await(view -> mayBegin.hasQueuedThreads());
+
+        job.end();
+        fleet.reconnect();
+        mayBegin.release();
+
+        assertEquals(List.of(), await(view -> fleet.rented() == 0).ends());
+    }
+
+    private String whileTheTestLasts() {
+        return "while [ -d " + folder + " ]; do sleep 0.1; done; echo";
     }
 
     @Test

@@ -47,6 +47,9 @@ final class ShellFleet implements Fleet {
     /** Providers that fall silent, once, as soon as they have handed over a result. */
     final Set<PeerId> fading = ConcurrentHashMap.newKeySet();
 
+    /** What happens at the last moment before a machine is given a command. */
+    volatile Runnable beforeCommand = () -> {};
+
     /** How long it takes to give a machine back. */
     volatile long releaseMillis;
 
@@ -173,6 +176,7 @@ final class ShellFleet implements Fleet {
 
         @Override
         public int run(String line, Reader reader) throws IOException {
+            beforeCommand.run();
             if (dead || interrupted || isSilent()) {
                 unanswered.add(id);
                 throw new IOException("nobody answers");
