@@ -23,6 +23,9 @@ public final class BlockModel implements ReplicationModel {
     /** The kernel's number for whatever schedules here: events of one time happen in the order in which they were scheduled. */
     private static final int SOURCE = 1;
 
+    /** Arrivals of one stream at one instant. */
+    private static final int AT_ONCE_MAX = 1_000_000;
+
     private final EventKernel kernel;
     private final RandomStreams streams;
     private final List<Block> blocks = new ArrayList<>();
@@ -91,17 +94,42 @@ public final class BlockModel implements ReplicationModel {
     /**
      * Lets visitors come, the first after the first gap. Several arrivals at the same steps are independent of each other.
      *
-     * @param gap law of the times between them, nanoseconds
+     * @param gap law of the times between them, nanoseconds; the run fails if a million in a row are below 1
      */
     public void arrivals(Sampler gap, Steps steps) {
         // The first has the stream of a purpose that has only one.
         RandomStream stream = streams.stream(steps.name() + ".arrivals", steps.arrivals++ - 1L);
+        Gaps gaps = new Gaps(steps.name(), gap, stream);
         // An arrival schedules the next of its own type, which it is told as its target.
         int type = kernel.eventType(steps.name() + " arrive", (target, source, a, b, c, body) -> {
-            kernel.schedule(now() + nanos(gap, stream), SOURCE, target, target, 0, 0, 0, null);
+            kernel.schedule(now() + gaps.next(), SOURCE, target, target, 0, 0, 0, null);
             send(steps);
         });
-        beginnings.add(() -> kernel.schedule(now() + nanos(gap, stream), SOURCE, type, type, 0, 0, 0, null));
+        beginnings.add(() -> kernel.schedule(now() + gaps.next(), SOURCE, type, type, 0, 0, 0, null));
+    }
+
+    /** The times between the arrivals of one stream. */
+    private static final class Gaps {
+        private final String name;
+        private final Sampler law;
+        private final RandomStream stream;
+        private int atOnce;
+
+        Gaps(String name, Sampler law, RandomStream stream) {
+            this.name = name;
+            this.law = law;
+            this.stream = stream;
+        }
+
+        long next() {
+            long nanos = nanos(law, stream);
+            atOnce = nanos == 0 ? atOnce + 1 : 0;
+            if (atOnce > AT_ONCE_MAX) {
+                throw new IllegalArgumentException("over a million " + name + " arrive without any time passing, so"
+                        + " the run would never end; gaps are nanoseconds: write 25 * VirtualTime.SECOND for 25 s");
+            }
+            return nanos;
+        }
     }
 
     /** Lets a number of visitors begin at the start of the run. */

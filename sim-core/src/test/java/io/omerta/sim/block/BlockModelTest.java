@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.QueueKind;
+import io.omerta.sim.kernel.SimulationFailure;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.random.law.Constant;
@@ -43,6 +44,18 @@ class BlockModelTest {
                 Math.abs(mean - expected) <= 3 * error,
                 () -> metric.name() + " is " + mean + " with a standard error of " + error + ", not " + expected);
         assertTrue(error < 0.1 * expected + 1e-3, () -> metric.name() + " is too uncertain to say anything: " + error);
+    }
+
+    @Test
+    void arrivalsThatLetNoTimePassAreRefused() {
+        PrimitiveKernel kernel = new PrimitiveKernel(QueueKind.HEAP);
+        BlockModel model = new BlockModel(kernel, new RandomStreams(1));
+        model.arrivals(new Exponential(0.01), model.steps("customers"));
+        model.start();
+
+        String message = assertThrows(SimulationFailure.class, () -> kernel.runUntil(SECOND))
+                .getMessage();
+        assertTrue(message.contains("over a million customers arrive without any time passing"), message);
     }
 
     /** Erlang C: the mean wait in a line for c servers, in service times. */
