@@ -65,7 +65,7 @@ final class MachineListCommand implements Callable<Integer> {
         for (JsonNode machine : machines) {
             machine.path("refused_places").properties().forEach(place -> terminal.out()
                     .println(machine.path("id").asText() + " was not let to " + DeskClient.printable(place.getKey())
-                            + ", " + place.getValue() + " times"));
+                            + (place.getValue().asLong() == 1 ? "" : ", " + place.getValue() + " times")));
             machine.path("forwarded_ports").properties().forEach(port -> terminal.out()
                     .println("127.0.0.1:" + port.getKey() + " leads to port " + port.getValue() + " of "
                             + machine.path("id").asText()));

@@ -24,7 +24,6 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HexFormat;
 import java.util.List;
@@ -98,9 +97,7 @@ final class NodeMoney {
             long claimed = Math.max(
                     deal.claimedMicros(), running.getOrDefault(deal.lock().id(), 0L));
             payments.addObject()
-                    .put(
-                            "since",
-                            Instant.ofEpochSecond(deal.lock().startSeconds()).toString())
+                    .put("since", WalletText.since(deal))
                     .put("peer", node.names().text(deal.other()))
                     .put("credits", WalletText.credits(deal, claimed))
                     .put("for", WalletText.reason(deal, claimed))

@@ -14,9 +14,18 @@ public final class WalletText {
     /** An hour at this rate costs nothing to speak of: the lock is a gift. */
     private static final long RATE_OF_GIFTS = 1;
 
+    /** A lock starts so long before it is made, so that it has begun by every honest clock: CLOCK_SKEW of money.omt. */
+    private static final long BACKDATED_SECONDS = 60;
+
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
 
     private WalletText() {}
+
+    /** When it was offered or given, by the clock of whoever did that. */
+    public static String since(Wallet.Deal deal) {
+        return Instant.ofEpochSecond(deal.lock().startSeconds() + BACKDATED_SECONDS)
+                .toString();
+    }
 
     /** How much it is, with its sign. A gift is all of its lock, also before its receiver has claimed it. */
     public static String credits(Wallet.Deal deal, long claimedMicros) {

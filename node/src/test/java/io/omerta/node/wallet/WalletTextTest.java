@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.Wallet;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Value;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,6 +38,15 @@ class WalletTextTest {
         assertEquals("not taken yet", WalletText.state(gift, true, ZoneOffset.UTC));
         assertEquals(
                 "+0.5", WalletText.credits(new Wallet.Deal(lock(3_600_000), true, Wallet.Step.OPEN, 0, 0), 500_000));
+    }
+
+    @Test
+    void aDealIsShownFromWhenItWasMadeThoughItsLockStartsEarlier() {
+        Value skewMillis = ShippedTransactions.MONEY_LOCK.compile().parameter("CLOCK_SKEW");
+
+        assertEquals(
+                Instant.ofEpochMilli(((Value.Int) skewMillis).value()).toString(),
+                WalletText.since(new Wallet.Deal(lock(1), false, Wallet.Step.OPEN, 0, 0)));
     }
 
     @Test
