@@ -1,5 +1,7 @@
 package io.omerta.cli;
 
+import io.omerta.cli.files.OmtFiles;
+import io.omerta.cli.files.OmtImports;
 import io.omerta.protocol.explore.Bounds;
 import io.omerta.protocol.explore.Faults;
 import io.omerta.protocol.explore.ParameterText;

@@ -1,6 +1,7 @@
 package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.cli.files.GivenFolder;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.load.SuiteLoader;

@@ -1,5 +1,6 @@
 package io.omerta.cli;
 
+import io.omerta.cli.files.OmtFiles;
 import io.omerta.protocol.language.check.CheckedProtocol;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.source.Diagnostic;

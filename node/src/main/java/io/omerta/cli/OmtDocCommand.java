@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import io.omerta.cli.diagram.MessageChartSvg;
 import io.omerta.cli.diagram.StateDiagramSvg;
+import io.omerta.cli.files.OmtFiles;
 import io.omerta.protocol.language.check.CheckedProtocol;
 import io.omerta.protocol.language.document.Documentation;
 import io.omerta.protocol.language.document.MessageChart;

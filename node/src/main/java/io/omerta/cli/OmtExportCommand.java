@@ -1,5 +1,6 @@
 package io.omerta.cli;
 
+import io.omerta.cli.files.OmtFiles;
 import io.omerta.protocol.language.check.CheckedProtocol;
 import io.omerta.protocol.language.export.TlaExport;
 import io.omerta.protocol.language.export.TlaModule;

@@ -1,5 +1,6 @@
 package io.omerta.cli;
 
+import io.omerta.cli.files.OmtFiles;
 import io.omerta.protocol.language.format.Formatter;
 import io.omerta.protocol.language.source.DiagnosticText;
 import io.omerta.protocol.language.syntax.ParsedFile;

@@ -1,5 +1,6 @@
 package io.omerta.cli;
 
+import io.omerta.cli.files.OmtFiles;
 import io.omerta.protocol.language.check.CheckedProtocol;
 import io.omerta.protocol.language.generate.JavaRecords;
 import io.omerta.protocol.language.generate.JavaSource;

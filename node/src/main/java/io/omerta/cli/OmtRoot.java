@@ -1,5 +1,7 @@
 package io.omerta.cli;
 
+import io.omerta.cli.files.OmtFiles;
+import io.omerta.cli.files.OmtImports;
 import io.omerta.protocol.language.check.ImportSource;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.nio.file.Files;

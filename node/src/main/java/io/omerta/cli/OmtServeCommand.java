@@ -1,8 +1,10 @@
 package io.omerta.cli;
 
+import io.omerta.cli.editor.LanguageServer;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Runs the language server that editors start. */
 @Command(
@@ -11,6 +13,10 @@ import picocli.CommandLine.Command;
         sortOptions = false)
 final class OmtServeCommand implements Callable<Integer> {
     private final Terminal terminal;
+
+    @Option(names = "--stdio", description = "Changes nothing; some editors add it to the command.")
+    @SuppressWarnings("UnusedVariable") // there is no other channel
+    private boolean stdio;
 
     OmtServeCommand(Terminal terminal) {
         this.terminal = terminal;

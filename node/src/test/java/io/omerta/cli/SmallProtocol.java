@@ -3,9 +3,9 @@ package io.omerta.cli;
 import java.nio.file.Path;
 
 /** Protocol files of a few lines. */
-final class SmallProtocol {
+public final class SmallProtocol {
     /** Without a fault, in the canonical layout. */
-    static final String CLEAN =
+    public static final String CLEAN =
             """
             transaction 90 "Greeting"
 
@@ -55,19 +55,19 @@ final class SmallProtocol {
             """;
 
     /** Two faults of syntax that can be mended without thought. */
-    static final String FIXABLE = CLEAN.replace("seconds", "seconds;")
+    public static final String FIXABLE = CLEAN.replace("seconds", "seconds;")
             .replace("message.sender != peer_id", "message.sender != peer_id && message.word != \"\"");
 
     /** What becomes of them. */
-    static final String FIXED =
+    public static final String FIXED =
             CLEAN.replace("message.sender != peer_id", "message.sender != peer_id and message.word != \"\"");
 
     /** A fault of syntax that only a person can mend. */
-    static final String BROKEN = CLEAN.replace("SEND(host, HELLO)", "SEND(host, )");
+    public static final String BROKEN = CLEAN.replace("SEND(host, HELLO)", "SEND(host, )");
 
     private SmallProtocol() {}
 
-    static Path write(Path folder, String name, String text) {
+    public static Path write(Path folder, String name, String text) {
         return SmallScenario.write(folder, name, text);
     }
 }

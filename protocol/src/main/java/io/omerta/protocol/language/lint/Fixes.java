@@ -101,8 +101,7 @@ public final class Fixes {
                 continue;
             }
             Fix fix = diagnostic.fixes().get(0);
-            boolean own = !fix.edits().isEmpty()
-                    && fix.edits().stream().allMatch(edit -> edit.span().source() == version.source());
+            boolean own = fix.isWithin(version.source());
             if (own && chosen.stream().noneMatch(other -> touch(extent(other.fix()), extent(fix)))) {
                 chosen.add(new AppliedFix(diagnostic, fix));
             }

@@ -14,6 +14,11 @@ public record Fix(String description, List<TextEdit> edits) {
         edits = List.copyOf(edits);
     }
 
+    /** Whether it changes a source, and no other. */
+    public boolean isWithin(Source source) {
+        return !edits.isEmpty() && edits.stream().allMatch(edit -> edit.span().source() == source);
+    }
+
     /** A fix of one replacement. */
     public static Fix replace(String description, Span span, String replacement) {
         return new Fix(description, List.of(new TextEdit(span, replacement)));

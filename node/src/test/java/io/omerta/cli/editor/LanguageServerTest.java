@@ -1,4 +1,4 @@
-package io.omerta.cli;
+package io.omerta.cli.editor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,14 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.cli.SmallProtocol;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Sessions of an editor, written down beforehand. */
 class LanguageServerTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final String IMPORTING = "imports common\nfunction f(c Colour) -> Colour (RETURN c)\n";
 
     @TempDir
     Path folder;
@@ -143,15 +147,73 @@ class LanguageServerTest {
     void aNameLeadsIntoAnImportAsTheEditorShowsIt() throws IOException {
         SmallProtocol.write(folder, "common.omt", "# as on the disk");
         SmallProtocol.write(folder, "main.omt", "");
-        String text = "imports common\nfunction f(c Colour) -> Colour (RETURN c)\n";
         initialize();
         open("common.omt", "\nenum Colour (RED)");
-        open("main.omt", text);
-        request(2, "textDocument/definition", place("main.omt", text, text.indexOf("Colour")));
+        open("main.omt", IMPORTING);
+        request(2, "textDocument/definition", place("main.omt", IMPORTING, IMPORTING.indexOf("Colour")));
 
         JsonNode places = answer(2, run());
         assertEquals(uri("common.omt"), places.get(0).path("uri").asText());
         assertEquals(1, places.get(0).at("/range/start/line").asInt());
+    }
+
+    @Test
+    void aFileThatWasNeverSavedFindsItsImports() throws IOException {
+        SmallProtocol.write(folder, "common.omt", "enum Colour (RED)");
+        initialize();
+        openUnsaved("new.omt", IMPORTING);
+
+        assertEquals("[]", published("new.omt", run()).toString());
+    }
+
+    @Test
+    void importsAreFoundInEachFolderOfTheEditor() throws IOException {
+        Files.createDirectories(folder.resolve("first"));
+        Files.createDirectories(folder.resolve("second/inner"));
+        SmallProtocol.write(folder, "second/common.omt", "enum Colour (RED)");
+        request(
+                1,
+                "initialize",
+                "{\"workspaceFolders\":[{\"uri\":\"" + uri("first") + "\"},{\"uri\":\"" + uri("second") + "\"}]}");
+        open("second/inner/main.omt", IMPORTING);
+        open("first/main.omt", IMPORTING);
+
+        List<JsonNode> answers = run();
+        assertEquals("[]", published("second/inner/main.omt", answers).toString());
+        assertFalse(published("first/main.omt", answers).isEmpty(), "one folder does not import from another");
+    }
+
+    @Test
+    void whatCanBeMendedOnALineIsOffered() throws IOException {
+        initialize();
+        open("small.omt", SmallProtocol.FIXABLE);
+        request(2, "textDocument/codeAction", lines("small.omt", 3));
+        request(3, "textDocument/codeAction", lines("small.omt", 4));
+
+        List<JsonNode> answers = run();
+        JsonNode actions = answer(2, answers);
+        assertEquals(1, actions.size());
+        assertEquals(
+                SmallProtocol.FIXABLE.replace("seconds;", "seconds"),
+                edited(SmallProtocol.FIXABLE, actions.get(0).at("/edit/changes").path(uri("small.omt"))));
+        assertEquals("[]", answer(3, answers).toString());
+    }
+
+    @Test
+    void aDocumentIsBroughtIntoTheLayoutIfItCanBeParsed() throws IOException {
+        String untidy = SmallProtocol.CLEAN.replace("    ", "\t").replace("\n", "\r\n");
+        initialize();
+        open("untidy.omt", untidy);
+        open("clean.omt", SmallProtocol.CLEAN);
+        open("broken.omt", SmallProtocol.BROKEN);
+        request(2, "textDocument/formatting", lines("untidy.omt", 0));
+        request(3, "textDocument/formatting", lines("clean.omt", 0));
+        request(4, "textDocument/formatting", lines("broken.omt", 0));
+
+        List<JsonNode> answers = run();
+        assertEquals(SmallProtocol.CLEAN, edited(untidy, answer(2, answers)));
+        assertEquals("[]", answer(3, answers).toString());
+        assertEquals("[]", answer(4, answers).toString());
     }
 
     @Test
@@ -221,6 +283,10 @@ class LanguageServerTest {
 
     private void open(String name, String text) {
         SmallProtocol.write(folder, name, "");
+        openUnsaved(name, text);
+    }
+
+    private void openUnsaved(String name, String text) {
         ObjectNode document = JSON.createObjectNode().put("uri", uri(name)).put("text", text);
         notification(
                 "textDocument/didOpen",
@@ -247,6 +313,31 @@ class LanguageServerTest {
                         text.substring(0, offset).chars().filter(c -> c == '\n').count())
                 .put("character", offset - text.lastIndexOf('\n', offset - 1) - 1);
         return params.toString();
+    }
+
+    /** The cursor at the start of a line. */
+    private String lines(String name, int line) {
+        ObjectNode params = JSON.createObjectNode();
+        params.putObject("textDocument").put("uri", uri(name));
+        ObjectNode cursor = JSON.createObjectNode().put("line", line).put("character", 0);
+        params.putObject("range").setAll(Map.of("start", cursor, "end", cursor));
+        return params.toString();
+    }
+
+    private static String edited(String text, JsonNode edits) {
+        assertEquals(1, edits.size(), edits.toString());
+        JsonNode range = edits.get(0).path("range");
+        return text.substring(0, offset(text, range.path("start")))
+                + edits.get(0).path("newText").asText()
+                + text.substring(offset(text, range.path("end")));
+    }
+
+    private static int offset(String text, JsonNode position) {
+        int start = 0;
+        for (int line = 0; line < position.path("line").asInt(); line++) {
+            start = text.indexOf('\n', start) + 1;
+        }
+        return start + position.path("character").asInt();
     }
 
     private String uri(String name) {

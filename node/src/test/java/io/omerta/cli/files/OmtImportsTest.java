@@ -1,10 +1,11 @@
-package io.omerta.cli;
+package io.omerta.cli.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.cli.SmallProtocol;
 import io.omerta.protocol.language.source.Source;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.omerta.cli;
+package io.omerta.cli.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

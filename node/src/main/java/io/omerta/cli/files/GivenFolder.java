@@ -1,4 +1,4 @@
-package io.omerta.cli;
+package io.omerta.cli.files;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A folder that a command line names. */
-final class GivenFolder {
+public final class GivenFolder {
     private GivenFolder() {}
 
     /** All that is below it, sorted. It may be a link itself; links to folders within it are not followed. */
-    static List<Path> content(Path folder) throws IOException {
+    public static List<Path> content(Path folder) throws IOException {
         Path real = folder.toRealPath();
         try (Stream<Path> all = Files.walk(real)) {
             return all.skip(1)

@@ -1,4 +1,4 @@
-package io.omerta.cli;
+package io.omerta.cli.editor;
 
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.ByteArrayOutputStream;

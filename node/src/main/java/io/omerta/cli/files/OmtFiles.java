@@ -1,4 +1,4 @@
-package io.omerta.cli;
+package io.omerta.cli.files;
 
 import io.omerta.protocol.language.source.Source;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  * The protocol files that a command works on: which they are, what they hold, and how they are written back. Each file
  * is read once and is one {@link Source}, under however many names it is reached.
  */
-final class OmtFiles {
-    static final String EXTENSION = ".omt";
+public final class OmtFiles {
+    public static final String EXTENSION = ".omt";
 
     private final Path workingDirectory;
     private final Map<Path, Source> sources = new LinkedHashMap<>();
 
     /** @param workingDirectory files below it are named from it, others by their absolute paths */
-    OmtFiles(Path workingDirectory) {
+    public OmtFiles(Path workingDirectory) {
         this.workingDirectory = workingDirectory.toAbsolutePath().normalize();
     }
 
@@ -41,7 +41,7 @@ final class OmtFiles {
      * @param path absolute
      * @param top the outermost directory in which its imports are looked for
      */
-    record Chosen(Path path, Path top) {}
+    public record Chosen(Path path, Path top) {}
 
     /**
      * The files that the arguments of a command mean: a file itself, of a directory all protocol files in it and below
@@ -49,7 +49,7 @@ final class OmtFiles {
      *
      * @throws InvalidInputException if there is no such file, or none in a directory
      */
-    List<Chosen> choose(List<Path> arguments) {
+    public List<Chosen> choose(List<Path> arguments) {
         Map<Path, Chosen> chosen = new LinkedHashMap<>();
         for (Path argument : arguments) {
             Path path = workingDirectory.resolve(argument).normalize();
@@ -61,10 +61,19 @@ final class OmtFiles {
                 }
                 found.forEach(file -> chosen.putIfAbsent(realPath(file), new Chosen(file, top(file, path))));
             } else {
-                chosen.putIfAbsent(realPath(path), new Chosen(path, top(path, path.resolveSibling(""))));
+                chosen.putIfAbsent(realPath(path), alone(path));
             }
         }
         return List.copyOf(chosen.values());
+    }
+
+    /**
+     * A file that is named by itself; it need not be there yet.
+     *
+     * @param path absolute
+     */
+    public Chosen alone(Path path) {
+        return new Chosen(path, top(path, path.resolveSibling("")));
     }
 
     /**
@@ -73,7 +82,7 @@ final class OmtFiles {
      * @param path absolute
      * @throws InvalidInputException if it cannot be read; a file that is too large or not UTF-8 gives a faulty source
      */
-    Source source(Path path) {
+    public Source source(Path path) {
         return sources.computeIfAbsent(realPath(path), real -> read(real, name(path)));
     }
 
@@ -82,7 +91,7 @@ final class OmtFiles {
      *
      * @throws InvalidInputException if it cannot be written; then it is as it was
      */
-    void write(Path path, String text) {
+    public void write(Path path, String text) {
         Path real = realPath(path);
         @Nullable Path draft = null;
         try {
@@ -101,17 +110,17 @@ final class OmtFiles {
     }
 
     /** Gives a file another content than it has on the disk. */
-    void show(Path path, String text) {
+    public void show(Path path, String text) {
         sources.put(realPath(path), Source.of(name(path), text));
     }
 
     /** The file of a source. */
-    Path path(Source source) {
+    public Path path(Source source) {
         return workingDirectory.resolve(source.name());
     }
 
     /** How people know a file. */
-    String name(Path path) {
+    public String name(Path path) {
         return (path.startsWith(workingDirectory) ? workingDirectory.relativize(path) : path).toString();
     }
 

@@ -1,4 +1,4 @@
-package io.omerta.cli;
+package io.omerta.cli.files;
 
 import io.omerta.protocol.language.check.ImportSource;
 import io.omerta.protocol.language.source.Source;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Finds imports in directories, the first that has the file, and reads nothing outside the outermost of them. */
-final class OmtImports implements ImportSource {
+public final class OmtImports implements ImportSource {
     /** What the language allows in a path; nothing in it can lead upwards. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
@@ -29,12 +29,12 @@ final class OmtImports implements ImportSource {
     }
 
     /** Imports below one directory. */
-    static OmtImports within(OmtFiles files, Path root) {
+    public static OmtImports within(OmtFiles files, Path root) {
         return new OmtImports(files, List.of(root));
     }
 
     /** Imports beside a file, or else in a directory around it, up to the outermost one that was chosen with it. */
-    static OmtImports around(OmtFiles files, OmtFiles.Chosen file) {
+    public static OmtImports around(OmtFiles files, OmtFiles.Chosen file) {
         List<Path> directories = new ArrayList<>();
         for (Path directory = file.path().getParent();
                 directory != null && directory.startsWith(file.top());

@@ -1,4 +1,4 @@
-package io.omerta.cli;
+package io.omerta.cli.editor;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,37 +7,24 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.protocol.language.check.Checker;
-import io.omerta.protocol.language.source.Diagnostic;
-import io.omerta.protocol.language.source.RelatedSpan;
-import io.omerta.protocol.language.source.Severity;
-import io.omerta.protocol.language.source.Source;
-import io.omerta.protocol.language.source.Span;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 /**
- * Serves one editor: diagnostics when a document is opened or changed, the declaration of a name on hover, and the way
- * to it (Language Server Protocol 3.17 over JSON-RPC 2.0). Answers one message after the other.
+ * Serves one editor (Language Server Protocol 3.17 over JSON-RPC 2.0): tells the diagnostics of all open documents when
+ * one of them changes, and answers one message after the other.
  */
-final class LanguageServer {
+public final class LanguageServer {
     private static final int PARSE_ERROR = -32700;
     private static final int INVALID_REQUEST = -32600;
     private static final int METHOD_NOT_FOUND = -32601;
     private static final int NOT_INITIALIZED = -32002;
 
     private static final int FULL_TEXT = 1;
-    private static final int ERROR = 1;
-    private static final int WARNING = 2;
-
-    /** Lines of a declaration shown on hover. */
-    private static final int MAX_HOVER_LINES = 16;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -54,7 +41,7 @@ final class LanguageServer {
         SHUT_DOWN
     }
 
-    LanguageServer(InputStream in, OutputStream out) {
+    public LanguageServer(InputStream in, OutputStream out) {
         this.frames = new LspFrames(in, out);
     }
 
@@ -64,7 +51,7 @@ final class LanguageServer {
      * @return whether it said "shutdown" before
      * @throws InvalidInputException if what comes is not the protocol
      */
-    boolean run() throws IOException {
+    public boolean run() throws IOException {
         Optional<byte[]> content = frames.read();
         while (content.isPresent()) {
             JsonNode message = parsed(content.get());
@@ -109,10 +96,9 @@ final class LanguageServer {
     private void answer(JsonNode id, String method, JsonNode params) throws IOException {
         switch (method) {
             case "initialize" -> {
-                workspace.setRoot(params.path("workspaceFolders")
-                        .path(0)
-                        .path("uri")
-                        .asText(params.path("rootUri").asText()));
+                workspace.addRoot(params.path("rootUri").asText());
+                params.path("workspaceFolders")
+                        .forEach(folder -> workspace.addRoot(folder.path("uri").asText()));
                 phase = Phase.RUNNING;
                 reply(id, capabilities());
             }
@@ -120,8 +106,13 @@ final class LanguageServer {
                 phase = Phase.SHUT_DOWN;
                 reply(id, NullNode.getInstance());
             }
-            case "textDocument/hover" -> reply(id, at(params, LanguageServer::hover));
-            case "textDocument/definition" -> reply(id, at(params, LanguageServer::places));
+            case "textDocument/hover" -> reply(
+                    id, about(params, open -> LspNames.hover(open, params.path("position"))));
+            case "textDocument/definition" -> reply(
+                    id, about(params, open -> LspNames.places(open, params.path("position"))));
+            case "textDocument/codeAction" -> reply(
+                    id, about(params, open -> LspFindings.mends(open, params.path("range"))));
+            case "textDocument/formatting" -> reply(id, about(params, LspFindings::layout));
             default -> fail(id, METHOD_NOT_FOUND, "\"" + method + "\" is not offered");
         }
     }
@@ -140,12 +131,13 @@ final class LanguageServer {
                 workspace.remove(uri);
                 publish(uri, JsonNodeFactory.instance.arrayNode());
             }
+            case "textDocument/didSave" -> {} // it may have had no file until now
             default -> {
                 return;
             }
         }
         for (String open : workspace.uris()) { // one of them may import the one that has changed
-            publish(open, diagnostics(open));
+            publish(open, LspFindings.diagnostics(workspace.document(open).orElseThrow()));
         }
     }
 
@@ -155,98 +147,18 @@ final class LanguageServer {
         capabilities.put("textDocumentSync", FULL_TEXT);
         capabilities.put("hoverProvider", true);
         capabilities.put("definitionProvider", true);
+        capabilities.put("codeActionProvider", true);
+        capabilities.put("documentFormattingProvider", true);
         result.putObject("serverInfo").put("name", "omerta");
         return result;
     }
 
-    private ArrayNode diagnostics(String uri) {
-        ArrayNode found = JsonNodeFactory.instance.arrayNode();
-        workspace.document(uri).ifPresent(document -> {
-            try {
-                for (Diagnostic diagnostic :
-                        Checker.check(document.source(), document.imports()).diagnostics()) {
-                    if (diagnostic.span().source() == document.source()) {
-                        found.add(diagnostic(document, diagnostic));
-                    }
-                }
-            } catch (InvalidInputException unreadableImport) {
-                ObjectNode node = found.addObject();
-                node.set("range", LspRange.of(document.source().span(0, 0)));
-                node.put("severity", ERROR);
-                node.put("source", "omerta");
-                node.put("message", unreadableImport.getMessage());
-            }
-        });
-        return found;
-    }
-
-    private static ObjectNode diagnostic(OmtWorkspace.Document document, Diagnostic diagnostic) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
-        node.set("range", LspRange.of(diagnostic.span()));
-        node.put("severity", diagnostic.severity() == Severity.ERROR ? ERROR : WARNING);
-        node.put("code", diagnostic.code().label());
-        node.put("source", "omerta");
-        node.put("message", diagnostic.message());
-        ArrayNode related = node.putArray("relatedInformation");
-        for (RelatedSpan place : diagnostic.related()) {
-            ObjectNode information = related.addObject();
-            information.set("location", location(document, place.span()));
-            information.put("message", place.message());
-        }
-        return node;
-    }
-
-    /** What there is at a place of an open document; null of a document that is not open. */
-    private JsonNode at(JsonNode params, BiFunction<OmtWorkspace.Document, JsonNode, JsonNode> question) {
+    /** The answer to a question about an open document; null for one that is not open. */
+    private JsonNode about(JsonNode params, Function<OmtWorkspace.Document, JsonNode> question) {
         return workspace
                 .document(params.path("textDocument").path("uri").asText())
-                .map(document -> question.apply(document, params.path("position")))
+                .map(question)
                 .orElse(NullNode.getInstance());
-    }
-
-    private static JsonNode hover(OmtWorkspace.Document document, JsonNode position) {
-        List<OmtDefinitions.Definition> found = definitions(document, position);
-        if (found.isEmpty()) {
-            return NullNode.getInstance();
-        }
-        ObjectNode hover = JsonNodeFactory.instance.objectNode();
-        ObjectNode contents = hover.putObject("contents");
-        contents.put("kind", "markdown");
-        contents.put("value", found.stream().map(LanguageServer::shown).collect(Collectors.joining("\n")));
-        return hover;
-    }
-
-    private static String shown(OmtDefinitions.Definition definition) {
-        List<String> lines = definition.declaration().text().lines().toList();
-        String cut = lines.size() > MAX_HOVER_LINES ? "\n..." : "";
-        String owner = definition.owner().isEmpty() ? "" : "\nof " + definition.owner();
-        return "```omt\n" + lines.stream().limit(MAX_HOVER_LINES).collect(Collectors.joining("\n")) + cut + "\n```"
-                + owner;
-    }
-
-    private static JsonNode places(OmtWorkspace.Document document, JsonNode position) {
-        ArrayNode locations = JsonNodeFactory.instance.arrayNode();
-        for (OmtDefinitions.Definition definition : definitions(document, position)) {
-            locations.add(location(document, definition.name().span()));
-        }
-        return locations;
-    }
-
-    private static List<OmtDefinitions.Definition> definitions(OmtWorkspace.Document document, JsonNode position) {
-        try {
-            return OmtDefinitions.of(document.source(), document.imports())
-                    .at(LspRange.offset(document.source(), position));
-        } catch (InvalidInputException unreadableImport) {
-            return List.of(); // it is among the diagnostics
-        }
-    }
-
-    private static ObjectNode location(OmtWorkspace.Document document, Span span) {
-        Source source = span.source();
-        ObjectNode location = JsonNodeFactory.instance.objectNode();
-        location.put("uri", document.uriOf(source));
-        location.set("range", LspRange.of(span));
-        return location;
     }
 
     private void publish(String uri, ArrayNode diagnostics) throws IOException {

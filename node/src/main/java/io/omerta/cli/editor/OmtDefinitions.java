@@ -1,4 +1,4 @@
-package io.omerta.cli;
+package io.omerta.cli.editor;
 
 import io.omerta.protocol.language.check.ImportSource;
 import io.omerta.protocol.language.source.Source;

@@ -1,11 +1,18 @@
-package io.omerta.cli;
+package io.omerta.cli.editor;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.cli.files.OmtFiles;
+import io.omerta.cli.files.OmtImports;
 import io.omerta.protocol.language.check.ImportSource;
 import io.omerta.protocol.language.source.Source;
+import io.omerta.protocol.language.source.Span;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.net.URI;
 import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +21,7 @@ import java.util.Optional;
 /** The documents open in an editor; an import of one of them is what the editor shows, not what the disk holds. */
 final class OmtWorkspace {
     private final Map<String, String> texts = new LinkedHashMap<>();
-    private Path root = Path.of("");
+    private final List<Path> roots = new ArrayList<>();
 
     /**
      * An open document as it is now.
@@ -22,15 +29,22 @@ final class OmtWorkspace {
      * @param uri how the editor names it
      */
     record Document(String uri, Source source, ImportSource imports, OmtFiles files) {
-        /** How the editor names a file that the document refers to. */
-        String uriOf(Source other) {
-            return other == source ? uri : files.path(other).toUri().toString();
+        /** A place in it, or in a file that it refers to, as the editor names it. */
+        ObjectNode location(Span span) {
+            ObjectNode location = JsonNodeFactory.instance.objectNode();
+            location.put(
+                    "uri",
+                    span.source() == source
+                            ? uri
+                            : files.path(span.source()).toUri().toString());
+            location.set("range", LspRange.of(span));
+            return location;
         }
     }
 
-    /** Where imports are looked for, beside the directory of each document. */
-    void setRoot(String uri) {
-        path(uri).ifPresent(path -> root = path);
+    /** A folder that is open in the editor: the imports of the documents in it are looked for up to there. */
+    void addRoot(String uri) {
+        path(uri).ifPresent(roots::add);
     }
 
     void put(String uri, String text) {
@@ -52,21 +66,27 @@ final class OmtWorkspace {
         if (text == null) {
             return Optional.empty();
         }
-        OmtFiles files = new OmtFiles(root);
+        OmtFiles files = new OmtFiles(path(uri).flatMap(this::rootOf).orElse(Path.of("")));
         texts.forEach((other, content) -> path(other).ifPresent(path -> show(files, path, content)));
         return Optional.of(path(uri)
-                .flatMap(path -> saved(files, uri, path))
+                .map(path -> withImports(files, uri, path, text))
                 .orElseGet(() -> new Document(uri, Source.of(uri, text), ImportSource.none(), files)));
     }
 
-    /** A document that has a file. */
-    private static Optional<Document> saved(OmtFiles files, String uri, Path path) {
+    /** The outermost, if one lies within another. */
+    private Optional<Path> rootOf(Path file) {
+        return roots.stream().filter(file::startsWith).min(Comparator.comparingInt(Path::getNameCount));
+    }
+
+    /** A document that has a file, or will have one when it is saved. */
+    private static Document withImports(OmtFiles files, String uri, Path path, String text) {
+        Source source;
         try {
-            OmtFiles.Chosen chosen = files.choose(List.of(path)).get(0);
-            return Optional.of(new Document(uri, files.source(chosen.path()), OmtImports.around(files, chosen), files));
+            source = files.source(path);
         } catch (InvalidInputException notYetSaved) {
-            return Optional.empty();
+            source = Source.of(files.name(path), text);
         }
+        return new Document(uri, source, OmtImports.around(files, files.alone(path)), files);
     }
 
     private static void show(OmtFiles files, Path path, String text) {
@@ -80,7 +100,7 @@ final class OmtWorkspace {
     /** The file that a URI names, if it names one. */
     private static Optional<Path> path(String uri) {
         try {
-            return Optional.of(Path.of(URI.create(uri)));
+            return Optional.of(Path.of(URI.create(uri)).normalize());
         } catch (IllegalArgumentException | FileSystemNotFoundException e) {
             return Optional.empty();
         }

@@ -1,4 +1,4 @@
-package io.omerta.cli;
+package io.omerta.cli.editor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
