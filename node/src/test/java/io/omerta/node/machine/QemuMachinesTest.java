@@ -25,6 +25,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A real machine, between two ends of a tunnel without a mesh. */
 class QemuMachinesTest {
     private static final PeerId CONSUMER = PeerId.of(new byte[PeerId.BYTES]);
-    private static final Hash SESSION = Hash.of(new byte[Hash.BYTES]);
+    /** Processes are found by their session, so no other run on this computer may have the same. */
+    private static final Hash SESSION = Hash.of(SecureRandom.getSeed(Hash.BYTES));
 
     @TempDir
     private Path folder;
@@ -163,9 +165,11 @@ class QemuMachinesTest {
             machine.pause(false);
             assertEquals("Linux\n", ssh(key, forward.port(), "uname"), "it goes on where it stood still");
             probes.cancel(false);
-            assertFalse(Leftovers.of("omerta-0000000000000000").isEmpty());
+            assertFalse(
+                    Leftovers.of("omerta-" + SESSION.toHex().substring(0, 16)).isEmpty());
             machines.remove(SESSION, own);
-            assertTrue(Leftovers.of("omerta-0000000000000000").isEmpty());
+            assertTrue(
+                    Leftovers.of("omerta-" + SESSION.toHex().substring(0, 16)).isEmpty());
         } finally {
             lookups.shutdownNow();
         }

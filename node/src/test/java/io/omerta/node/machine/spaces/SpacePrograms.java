@@ -45,7 +45,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** What runs in the namespaces. Each program ends with its input. */
 final class SpacePrograms {
-    private static final Hash SESSION = Hash.of(new byte[Hash.BYTES]);
     private static final int PORT = 9999;
 
     private SpacePrograms() {}
@@ -58,6 +57,13 @@ final class SpacePrograms {
             default -> consumer(folder);
         }
         System.exit(0);
+    }
+
+    /** The same for provider and consumer, and for no other run on this computer: processes are found by it. */
+    private static Hash session(Path folder) {
+        byte[] bytes = new byte[Hash.BYTES];
+        new Random(folder.hashCode()).nextBytes(bytes);
+        return Hash.of(bytes);
     }
 
     private static Identity identity(int number) {
@@ -103,10 +109,10 @@ final class SpacePrograms {
         QemuMachines machines =
                 new QemuMachines(QemuCheck.find(), tunnels(1, List.of()), images, session -> Optional.of(order));
         Path own = Files.createDirectories(folder.resolve("m"));
-        Machines.Running unused = machines.create(SESSION, own);
+        Machines.Running unused = machines.create(session(folder), own);
         System.out.println("up");
         System.in.transferTo(OutputStream.nullOutputStream());
-        machines.remove(SESSION, own);
+        machines.remove(session(folder), own);
     }
 
     /** Runs each line of its input on the machine, and says how many bytes follow, then them. */
@@ -117,7 +123,7 @@ final class SpacePrograms {
         tunnels.run(() -> {
             Egress egress = Egress.open(
                     tunnels,
-                    SESSION,
+                    session(folder),
                     identity(1).peerId(),
                     EgressRules.of(List.of()),
                     name -> List.of(),
