@@ -185,8 +185,8 @@
           <version>3.5.3</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Most tests are over before the second compiler is of any use. -->
-            <argLine>-Xss4m -XX:TieredStopAtLevel=1 -Djava.awt.headless=true</argLine>
+            <!-- Most tests are over before the second compiler is of any use, and leave no core free for a collector. -->
+            <argLine>-Xss4m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
             <consoleOutputReporter><disable>false</disable></consoleOutputReporter>
           </configuration>
         </plugin>
