@@ -1,6 +1,7 @@
 package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.service.NodeFolder;
@@ -28,6 +29,32 @@ final class MachineDeskOptions {
      * @param say takes a line for each step
      */
     JsonNode ask(JsonNode command, Consumer<String> say) {
+        return withClient(client -> client.ask(command, say));
+    }
+
+    /** What is done with a machine that is lent. */
+    interface Use {
+        /** Gives the exit code. */
+        int of(JsonNode machine) throws InterruptedException;
+    }
+
+    /** Rents a machine which the node gives back after its use, or when this program ends in whatever way, unless it is kept. */
+    int borrow(ObjectNode request, Consumer<String> say, Use use) throws InterruptedException {
+        return withClient(client -> use.of(client.ask(request.put("lent", true), say)));
+    }
+
+    /** Lets a borrowed machine outlast this program. */
+    void keep(JsonNode machine) {
+        if (machine.path("lent").asBoolean()) { // a node of an earlier program has kept it by itself
+            ask(DeskClient.command("keep").put("id", machine.path("id").asText()));
+        }
+    }
+
+    private interface Talk<T, E extends Exception> {
+        T with(DeskClient client) throws IOException, E;
+    }
+
+    private <T, E extends Exception> T withClient(Talk<T, E> talk) throws E {
         folder().requireNode();
         DeskClient client;
         try {
@@ -40,7 +67,7 @@ final class MachineDeskOptions {
                     e);
         }
         try (client) {
-            return client.ask(command, say);
+            return talk.with(client);
         } catch (RentException e) {
             throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,16 +26,22 @@ final class MachineRequestCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        JsonNode rented = desk.ask(wish.command(desk.folder().names()), terminal.err()::println);
+    public Integer call() throws InterruptedException {
+        return desk.borrow(wish.command(desk.folder().names()), terminal.err()::println, rented -> {
+            print(rented);
+            desk.keep(rented); // last, so that none is kept of which nobody has heard
+            return CliExit.HELD.code();
+        });
+    }
+
+    private void print(JsonNode rented) {
         if (json) {
-            terminal.out().println(rented.toPrettyString());
+            terminal.out().println(rented.<ObjectNode>deepCopy().without("lent").toPrettyString());
         } else {
             String id = rented.path("id").asText();
             terminal.err().println("its provider can read the machine's memory: keep what it must not see elsewhere");
             terminal.err().println("next: omerta machine ssh " + id);
             terminal.out().println(id);
         }
-        return CliExit.HELD.code();
     }
 }

@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.NodeRefusedException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,7 +37,10 @@ final class MachineRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonNode rented = desk.ask(wish.command(desk.folder().names()), terminal.err()::println);
+        return desk.borrow(wish.command(desk.folder().names()), terminal.err()::println, this::runOn);
+    }
+
+    private int runOn(JsonNode rented) throws InterruptedException {
         String id = rented.path("id").asText();
         EndHook release = EndHook.add(() -> release(id));
         int exitCode =
@@ -46,7 +50,12 @@ final class MachineRunCommand implements Callable<Integer> {
         return exitCode;
     }
 
+    /** At once, so that the next command finds its place free. */
     private void release(String id) {
-        desk.ask(DeskClient.command("release").put("id", id));
+        try {
+            desk.ask(DeskClient.command("release").put("id", id));
+        } catch (NodeRefusedException stopped) {
+            terminal.err().println("the machine " + id + " is given back when the node runs again");
+        }
     }
 }

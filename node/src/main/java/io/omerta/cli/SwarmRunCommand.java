@@ -3,11 +3,14 @@ package io.omerta.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.wallet.Amount;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,6 +29,9 @@ import picocli.CommandLine.Spec;
         },
         sortOptions = false)
 final class SwarmRunCommand implements Callable<Integer> {
+    /** Longer than a node takes to ask for offers and begin a job. */
+    private static final long BEGINNING_SECONDS = 30;
+
     private final Terminal terminal;
 
     @Spec
@@ -107,32 +113,54 @@ final class SwarmRunCommand implements Callable<Integer> {
             }
         }
         SwarmResults results = new SwarmResults(terminal, desk, out);
-        JsonNode begun = desk.ask(order);
-        String id = begun.path("id").asText();
-        terminal.err().println("job " + id);
-        if (detached) {
-            if (!results.awaitDeparture(id)) {
-                terminal.err()
-                        .println(
-                                "the job has ended before its machines had all tasks; what was done is kept: omerta swarm results "
-                                        + id);
-                terminal.out().println(id);
-                return CliExit.INCONCLUSIVE.code();
+        // Before the job is asked for: the node begins it whether or not this program is there to hear of it.
+        CompletableFuture<String> begun = new CompletableFuture<>();
+        EndHook end = EndHook.add(() -> end(
+                begun.completeOnTimeout("", BEGINNING_SECONDS, TimeUnit.SECONDS).join()));
+        try {
+            String id = desk.ask(order).path("id").asText();
+            begun.complete(id);
+            terminal.err().println("job " + id);
+            if (detached) {
+                boolean departed = results.awaitDeparture(id);
+                end.remove();
+                return detach(id, departed);
             }
-            terminal.err().println("next: omerta swarm results " + id + (out == null ? "" : " --out " + out));
-            terminal.out().println(id);
-            return CliExit.HELD.code();
+            JsonNode last = results.follow(id);
+            end.remove();
+            return results.conclude(last);
+        } finally {
+            begun.complete("");
         }
-        EndHook end = EndHook.add(() -> end(id));
-        JsonNode last = results.follow(id);
-        end.remove();
-        return results.conclude(last);
     }
 
-    /** After Ctrl-C. */
-    private void end(String id) {
-        desk.ask(DeskClient.command("swarm_end").put("id", id));
+    private int detach(String id, boolean departed) {
         terminal.err()
-                .println("ended; its machines are given back, and what was done is kept: omerta swarm results " + id);
+                .println(
+                        departed
+                                ? "next: omerta swarm results " + id + (out == null ? "" : " --out " + out)
+                                : "the job has ended before its machines had all tasks; what was done is kept: omerta swarm results "
+                                        + id);
+        terminal.out().println(id);
+        return (departed ? CliExit.HELD : CliExit.INCONCLUSIVE).code();
+    }
+
+    /**
+     * After Ctrl-C.
+     *
+     * @param id empty if no job has begun
+     */
+    private void end(String id) {
+        if (id.isEmpty()) {
+            return;
+        }
+        try {
+            desk.ask(DeskClient.command("swarm_end").put("id", id));
+            terminal.err()
+                    .println("ended; its machines are given back, and what was done is kept: omerta swarm results "
+                            + id);
+        } catch (NodeRefusedException e) {
+            terminal.err().println("the job is not ended: " + e.getMessage() + "\nnext: omerta swarm end " + id);
+        }
     }
 }

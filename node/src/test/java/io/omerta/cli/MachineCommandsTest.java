@@ -10,19 +10,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.cluster.ThisProgram;
 import io.omerta.node.devnet.Devnet;
-import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.ShortPeerId;
-import io.omerta.node.machine.Guests;
-import io.omerta.node.machine.Image;
-import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.PortPipe;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -48,21 +42,8 @@ class MachineCommandsTest {
 
     @BeforeAll
     void rent(@TempDir Path folder) throws Exception {
-        Guests.qemu();
-        ImageStore made = Guests.store();
-        devnet = Devnet.foundWithMachines(folder, Devnet.NODES_MIN, "127.0.0.1:9");
+        devnet = RentingDevnet.start(folder);
         consumer = devnet.folders().get(1);
-        ImageStore images = new ImageStore(consumer.images());
-        Image image = Guests.image(made);
-        for (Image.Part part : image.parts()) {
-            images.add(part.role(), made.file(part));
-        }
-        images.name("small", image);
-        devnet.start(
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
-                null,
-                HostClock.system());
-        devnet.awaitConnections();
         provider = ShortPeerId.of(devnet.members().get(0).id()).hex();
         output(consumer, "node", "name", provider + "=anna");
         id = output(consumer, "machine", "request", "--memory", "192MiB", "--from", "anna")

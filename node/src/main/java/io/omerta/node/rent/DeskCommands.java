@@ -42,7 +42,14 @@ final class DeskCommands implements MachineDesk.Handler {
         String id = request.path("id").asText().toLowerCase(Locale.ROOT);
         return switch (command) {
             case "offers" -> offers();
-            case "request" -> rented(tenant.request(wishes.read(request), client));
+            case "request" -> {
+                rent(request, client);
+                yield null;
+            }
+            case "keep" -> {
+                tenant.keep(tenant.find(id));
+                yield object();
+            }
             case "list" -> list();
             case "release" -> release(id);
             case "console" -> object().put("text", tenant.console(tenant.find(id)));
@@ -68,6 +75,25 @@ final class DeskCommands implements MachineDesk.Handler {
 
     private static ObjectNode object() {
         return MachineDesk.JSON.createObjectNode();
+    }
+
+    /** A machine of which whoever asked does not hear is given back. */
+    private void rent(JsonNode request, MachineDesk.Client client) throws IOException {
+        boolean lent = request.path("lent").asBoolean();
+        Wish wish = wishes.read(request);
+        Rented rented = lent ? tenant.borrow(wish, client) : tenant.request(wish, client);
+        try {
+            if (lent) {
+                tenant.lend(rented, client.channel()); // before the answer, which "keep" may follow at once
+            }
+            client.done(rented(rented).put("lent", lent));
+        } catch (IOException gone) {
+            tenant.release(rented);
+            throw gone;
+        }
+        if (!lent) {
+            MachineDesk.closeQuietly(client.channel());
+        }
     }
 
     private static int port(JsonNode request, String key, int min) {

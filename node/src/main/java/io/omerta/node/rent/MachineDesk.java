@@ -144,7 +144,7 @@ public final class MachineDesk implements Closeable {
         return false;
     }
 
-    private static void closeQuietly(SocketChannel channel) {
+    static void closeQuietly(SocketChannel channel) {
         try {
             channel.close();
         } catch (IOException e) {

@@ -13,6 +13,7 @@ import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,6 +60,7 @@ public final class Tenant implements AutoCloseable {
     private final Path folder;
     private final SshKey key;
     private final Bills bills;
+    private final Holders holders;
     private final Letdowns letdowns = new Letdowns();
     private final Map<String, PrivateNetwork> networks = new HashMap<>();
     private final Map<Hash, Tenancy> tenancies = new ConcurrentHashMap<>();
@@ -89,6 +91,7 @@ public final class Tenant implements AutoCloseable {
         this.images = images;
         this.folder = Files.createDirectories(folder);
         this.bills = new Bills(folder, ports.payment());
+        this.holders = new Holders(folder);
         this.key = SshKey.in(folder.resolve("ssh"));
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file :
@@ -100,7 +103,9 @@ public final class Tenant implements AutoCloseable {
                 // Of an old session the journal may say nothing any more.
                 boolean isGone = stage == Payment.Stage.LOCKING && isOld(rented, System.currentTimeMillis());
                 if (stage != Payment.Stage.OVER && !isGone) {
-                    tenancies.put(rented.session(), tenancy(rented));
+                    Tenancy tenancy = tenancy(rented);
+                    tenancy.unwanted = holders.isUnkept(rented.session());
+                    tenancies.put(rented.session(), tenancy);
                 }
             }
         }
@@ -197,6 +202,34 @@ public final class Tenant implements AutoCloseable {
      * @throws RentException if there is none to be had, with the reason
      */
     public Rented request(Wish wish, RentingSteps.Say say) throws IOException {
+        Rented rented = borrow(wish, say);
+        try {
+            keep(rented);
+        } catch (IOException e) {
+            release(rented);
+            throw e;
+        }
+        return rented;
+    }
+
+    /** Lets a machine outlast the connection to which it was lent, and this life of the node; one that was given back stays so. */
+    void keep(Rented rented) throws IOException {
+        synchronized (holders) {
+            Tenancy tenancy = tenancies.get(rented.session());
+            if (tenancy == null || tenancy.unwanted) {
+                throw new RentException("the machine " + rented.id() + " has ended, or was given back");
+            }
+            holders.forget(rented.session());
+        }
+    }
+
+    /** Has a machine given back when a connection ends, unless it is kept before. */
+    void lend(Rented rented, SocketChannel connection) throws IOException {
+        holders.lend(rented.session(), connection);
+    }
+
+    /** As {@link #request}, but the machine is not kept yet. */
+    Rented borrow(Wish wish, RentingSteps.Say say) throws IOException {
         EgressRules.of(wish.allow()); // what cannot be meant is said before anything is done
         return new RentingSteps(this, ports, wish, image(wish), say).take();
     }
@@ -258,6 +291,7 @@ public final class Tenant implements AutoCloseable {
     /** Begins to be the network of a machine, which is on the disk before money is. */
     Tenancy begin(Rented rented) throws IOException {
         rented.write(folder);
+        holders.markUnkept(rented.session());
         known.put(rented.session(), rented);
         Tenancy tenancy = tenancy(rented);
         tenancies.put(rented.session(), tenancy);
@@ -275,6 +309,7 @@ public final class Tenant implements AutoCloseable {
     }
 
     private void delete(Rented rented) throws IOException {
+        holders.forget(rented.session());
         bills.forget(rented.session());
         Files.deleteIfExists(Rented.file(folder, rented.session()));
     }
@@ -340,9 +375,12 @@ public final class Tenant implements AutoCloseable {
 
     /** Ends a machine, now or as soon as that is possible. */
     public void release(Rented rented) {
-        Tenancy tenancy = tenancies.get(rented.session());
-        if (tenancy != null) {
-            tenancy.unwanted = true;
+        synchronized (holders) {
+            Tenancy tenancy = tenancies.get(rented.session());
+            if (tenancy != null) {
+                tenancy.unwanted = true;
+                holders.markUnkept(rented.session());
+            }
         }
         look();
     }
@@ -387,6 +425,9 @@ public final class Tenant implements AutoCloseable {
         long nowMillis = System.currentTimeMillis();
         for (Tenancy tenancy : List.copyOf(tenancies.values())) {
             Payment.Stage stage = standing(tenancy.rented).stage();
+            if (holders.hasLeft(tenancy.rented.session())) {
+                tenancy.unwanted = true;
+            }
             if (stage == Payment.Stage.RUNNING) {
                 if (tenancy.runningSince == 0) {
                     ports.payment().made(tenancy.rented.session()).ifPresent(made -> tenancy.machineKey = made.key());
@@ -399,6 +440,7 @@ public final class Tenant implements AutoCloseable {
                 ports.payment().end(tenancy.rented.session()); // as far as that is possible before it runs
             } else if (stage.compareTo(Payment.Stage.RUNNING) > 0 || isForgotten(tenancy, stage, nowMillis)) {
                 tenancies.remove(tenancy.rented.session());
+                holders.dismiss(tenancy.rented.session());
                 tenancy.close();
             }
         }
@@ -434,6 +476,7 @@ public final class Tenant implements AutoCloseable {
     @Override
     public void close() {
         tenancies.values().forEach(Tenancy::close);
+        holders.close();
         lookups.shutdownNow();
     }
 }
