@@ -89,7 +89,7 @@ final class JobFleet implements Fleet {
 
     private final class JobMachine implements Machine {
         private final Rented rented;
-        private @Nullable MachineShell shell;
+        private volatile @Nullable MachineShell shell;
 
         JobMachine(Rented rented) {
             this.rented = rented;
@@ -106,10 +106,12 @@ final class JobFleet implements Fleet {
         }
 
         private synchronized MachineShell shell() throws IOException {
-            if (shell == null || !shell.isOpen()) {
-                shell = MachineShell.open(socket, rented.session().toHex());
+            MachineShell open = shell;
+            if (open == null || !open.isOpen()) {
+                open = MachineShell.open(socket, rented.session().toHex());
+                shell = open;
             }
-            return shell;
+            return open;
         }
 
         @Override
@@ -126,10 +128,12 @@ final class JobFleet implements Fleet {
             }
         }
 
+        /** Does not wait for a login, which takes long where the machine is silent. */
         @Override
-        public synchronized void interrupt() {
-            if (shell != null) {
-                shell.close();
+        public void interrupt() {
+            MachineShell open = shell;
+            if (open != null) {
+                open.close();
             }
         }
 
@@ -154,8 +158,8 @@ final class JobFleet implements Fleet {
 
         @Override
         public void release() {
-            interrupt();
             tenant.release(rented);
+            interrupt();
         }
     }
 }

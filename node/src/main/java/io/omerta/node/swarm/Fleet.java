@@ -55,7 +55,7 @@ public interface Fleet {
         /** Lets the machine go on while this node is away, if that can be done; to be called until it is known. */
         Leave leave();
 
-        /** Gives the machine back. */
+        /** Gives the machine back, and interrupts it; may be called again. */
         void release();
     }
 

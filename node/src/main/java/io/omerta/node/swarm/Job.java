@@ -171,10 +171,6 @@ public final class Job implements AutoCloseable {
                 return;
             }
         }
-        // A machine that was interrupted just before it began to wait for a task would be paid until that task ends.
-        while (unwanted && hasMachines() && pause(tickMillis)) {
-            stopWork();
-        }
     }
 
     /** Goes on with the machines that an earlier life has rented. */
@@ -483,27 +479,20 @@ public final class Job implements AutoCloseable {
         if (state() == State.RUNNING) {
             Files.write(folder.resolve(ENDED_FILE), new byte[0]);
             unwanted = true;
-            stopWork();
+            // Not left to their threads: one that is just beginning a task would not notice before that is over.
+            present().forEach(Fleet.Machine::release);
         }
     }
 
-    private synchronized boolean hasMachines() {
-        return !machines.isEmpty();
-    }
-
-    private void stopWork() {
-        List<Fleet.Machine> present;
-        synchronized (this) {
-            present = List.copyOf(machines.values());
-        }
-        present.forEach(Fleet.Machine::interrupt);
+    private synchronized List<Fleet.Machine> present() {
+        return List.copyOf(machines.values());
     }
 
     /** Stops looking after it; its machines go on, and so does the job in the next life. */
     @Override
     public void close() throws IOException {
         closed = true;
-        stopWork();
+        present().forEach(Fleet.Machine::interrupt);
         synchronized (this) {
             threads.forEach(Thread::interrupt);
         }

@@ -234,6 +234,7 @@ final class ShellFleet implements Fleet {
 
         @Override
         public void release() {
+            interrupt();
             try {
                 Thread.sleep(releaseMillis);
             } catch (InterruptedException e) {
