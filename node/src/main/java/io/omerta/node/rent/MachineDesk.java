@@ -68,7 +68,6 @@ public final class MachineDesk implements Closeable {
 
     private final Path file;
     private final ServerSocketChannel server;
-    private final Handler handler;
     private final ExecutorService threads =
             new ThreadPoolExecutor(0, CLIENTS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
                 Thread thread = new Thread(task, "machine desk");
@@ -76,14 +75,17 @@ public final class MachineDesk implements Closeable {
                 return thread;
             });
 
-    private MachineDesk(Path file, ServerSocketChannel server, Handler handler) {
+    private MachineDesk(Path file, ServerSocketChannel server) {
         this.file = file;
         this.server = server;
-        this.handler = handler;
     }
 
-    /** @param file whose folder is made for its owner alone; an old socket is a dead node's */
-    static MachineDesk open(Path file, Handler handler) throws IOException {
+    /**
+     * Whoever asks from now on waits until the desk {@link #serves}.
+     *
+     * @param file whose folder is made for its owner alone; an old socket is a dead node's
+     */
+    static MachineDesk open(Path file) throws IOException {
         Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         Files.deleteIfExists(file);
@@ -91,17 +93,19 @@ public final class MachineDesk implements Closeable {
         try (ShortPath path = new ShortPath(file)) {
             server.bind(UnixDomainSocketAddress.of(path.get()));
         }
-        MachineDesk desk = new MachineDesk(file, server, handler);
-        desk.threads.execute(desk::accept);
-        return desk;
+        return new MachineDesk(file, server);
     }
 
-    private void accept() {
+    void serves(Handler handler) {
+        threads.execute(() -> accept(handler));
+    }
+
+    private void accept(Handler handler) {
         while (server.isOpen()) {
             try {
                 SocketChannel client = server.accept();
                 try {
-                    threads.execute(() -> serve(client));
+                    threads.execute(() -> serve(client, handler));
                 } catch (RejectedExecutionException tooMany) {
                     client.close();
                 }
@@ -111,14 +115,14 @@ public final class MachineDesk implements Closeable {
         }
     }
 
-    private void serve(SocketChannel channel) {
+    private static void serve(SocketChannel channel, Handler handler) {
         Client client = new Client(channel);
         boolean kept = false;
         try {
             // Nobody sends more than a line before the answer has come.
             String request = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8)).readLine();
             if (request != null) {
-                kept = answer(request, client);
+                kept = answer(request, client, handler);
             }
         } catch (IOException gone) {
             // Who asked does not wait any more.
@@ -129,7 +133,7 @@ public final class MachineDesk implements Closeable {
         }
     }
 
-    private boolean answer(String request, Client client) throws IOException {
+    private static boolean answer(String request, Client client, Handler handler) throws IOException {
         JsonNode answer;
         try {
             answer = handler.answer(JSON.readTree(request), client);

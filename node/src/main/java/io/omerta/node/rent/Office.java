@@ -209,12 +209,14 @@ public final class Office implements ComputePort, AutoCloseable {
         WishReader wishes = new WishReader(mine);
         Path swarms = setup.folder().resolve("swarms");
         mine.remember(network -> Jobs.isKept(swarms, network));
+        MachineDesk forOwner = MachineDesk.open(socket); // before the jobs, which reach their machines through it
+        desk = forOwner;
         Jobs ofOwner = Jobs.open(
                 swarms,
                 order -> new JobFleet(mine, socket, wishes.read(order.machine()).in(order)),
                 setup.log());
         jobs = ofOwner;
-        desk = MachineDesk.open(socket, new DeskCommands(mine, landlord, tunnels, ofOwner, this::troubles));
+        forOwner.serves(new DeskCommands(mine, landlord, tunnels, ofOwner, this::troubles));
         var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
         unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
     }

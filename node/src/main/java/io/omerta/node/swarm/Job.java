@@ -118,7 +118,9 @@ public final class Job implements AutoCloseable {
      */
     static Job start(JobOrder order, Path folder, Fleet fleet, long tickMillis) throws IOException {
         Job job = new Job(order, folder, fleet, tickMillis);
-        if (!job.isOver()) {
+        if (job.isOver()) {
+            fleet.present().forEach(Fleet.Machine::release); // the earlier life may not have got so far
+        } else {
             job.run(job::lead, "swarm " + order.id());
         }
         return job;

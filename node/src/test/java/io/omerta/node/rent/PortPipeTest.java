@@ -111,16 +111,17 @@ class PortPipeTest {
                     }
                 }
             };
-            try (MachineDesk unused = MachineDesk.open(socket, (request, client) -> {
-                if (request.path("command").asText().equals("ended")) {
-                    return connections.ended(request);
-                }
-                if (request.path("command").asText().equals("end_input")) {
-                    return connections.endInput(request);
-                }
-                connections.open(tenancy, 80, request, client);
-                return null;
-            })) {
+            try (MachineDesk desk = MachineDesk.open(socket)) {
+                desk.serves((request, client) -> {
+                    if (request.path("command").asText().equals("ended")) {
+                        return connections.ended(request);
+                    }
+                    if (request.path("command").asText().equals("end_input")) {
+                        return connections.endInput(request);
+                    }
+                    connections.open(tenancy, 80, request, client);
+                    return null;
+                });
                 return PortPipe.lead(
                         socket,
                         "00",

@@ -310,6 +310,19 @@ class JobTest {
         assertEquals(List.of(), await(view -> fleet.rented() == 0).ends());
     }
 
+    @Test
+    void whatAJobThatIsOverStillHadWhenItsNodeStoppedIsGivenBack() throws Exception {
+        fleet.add(1, 1);
+        start(1, noting("0"), 1, Long.MAX_VALUE, false);
+        await(view -> view.state() == Job.State.DONE && fleet.rented() == 0);
+        job.close();
+        fleet.rent(ShellFleet.peer(1), line -> {});
+
+        start(1, noting("0"), 1, Long.MAX_VALUE, false);
+
+        assertEquals(0, fleet.rented());
+    }
+
     private String whileTheTestLasts() {
         return "while [ -d " + folder + " ]; do sleep 0.1; done; echo";
     }
