@@ -1,5 +1,10 @@
 package io.omerta.node.service;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.omerta.node.file.FileTrouble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +20,7 @@ import java.nio.file.Path;
 final class FolderOrigin {
     private static final String FILE = "origin";
     private static final String DOUBTFUL = "doubtful";
+    private static final String RESTORING = "restoring";
 
     private final Path mark;
     private final Path marked;
@@ -41,13 +47,27 @@ final class FolderOrigin {
         write(() -> DOUBTFUL);
     }
 
+    /** The folder is no node, whatever is in it, until it is {@linkplain #doubt doubted}. */
+    void beginRestoring() {
+        write(() -> RESTORING);
+    }
+
+    /** Whether a restore into the folder has begun and not ended. */
+    boolean isRestoring() {
+        try {
+            return Files.readString(mark, StandardCharsets.UTF_8).strip().equals(RESTORING);
+        } catch (IOException none) {
+            return false;
+        }
+    }
+
     private interface Content {
         String get() throws IOException;
     }
 
     private void write(Content content) {
         try {
-            Files.writeString(mark, content.get() + "\n", StandardCharsets.UTF_8);
+            Files.writeString(mark, content.get() + "\n", CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
         } catch (IOException e) {
             throw new NodeRefusedException(mark + ": cannot be written: " + FileTrouble.reason(e), e);
         }

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -104,7 +105,8 @@ public final class NodeBackup {
      * @param from what {@link #write} has written, or a folder
      * @param ask further members to ask
      * @param invite to the node's network, whose terms are taken and whose members are asked; or null
-     * @throws NodeRefusedException if the folder is not free, or the copy cannot be used; nothing is left then
+     * @throws NodeRefusedException if the folder is not free, or the copy cannot be used; nothing is left then. What a restore
+     *     that was cut off has left counts as free.
      */
     public static void restore(
             Path from,
@@ -114,7 +116,8 @@ public final class NodeBackup {
             char @Nullable [] passphrase,
             char @Nullable [] seal)
             throws InterruptedException {
-        if (Files.exists(to.chain())) {
+        boolean wasCutOff = to.origin().isRestoring();
+        if (Files.exists(to.chain()) && !wasCutOff) {
             throw new NodeRefusedException(to.root() + ": there is a node already"
                     + (to.isInUse() ? ", and it runs" : "") + "; it stays as it is. Restore to another folder");
         }
@@ -130,9 +133,13 @@ public final class NodeBackup {
                         from + ": there are no terms in it, without which a node knows of nobody's"
                                 + " money; give --invite with an invite of a member, or copy the file \"terms\" of one there");
             }
+            if (wasCutOff) {
+                to.clear();
+            }
             to.makeEmpty();
             boolean whole = false;
             try {
+                to.origin().beginRestoring();
                 write(content, to);
                 if (invite != null) {
                     follow(invite, to);
@@ -142,6 +149,7 @@ public final class NodeBackup {
                     fetch(to, passphrase);
                 }
                 to.identity(passphrase, new SecureRandom()); // what cannot be opened is no node
+                to.origin().doubt();
                 whole = true;
             } finally {
                 if (!whole) {
@@ -170,7 +178,7 @@ public final class NodeBackup {
                 continue; // of a later version, or no backup at all: nothing is written outside the folder
             }
             Path path = to.root().resolve(file.getKey());
-            Files.write(path, file.getValue());
+            Files.write(path, file.getValue(), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
             if (file.getKey().contains(".key")) {
                 Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
             }
@@ -178,7 +186,6 @@ public final class NodeBackup {
         if (!content.containsKey("omerta.yaml")) {
             Files.writeString(to.config(), NodeConfig.template());
         }
-        to.origin().doubt();
     }
 
     /** Terms may have changed since a backup, and a folder with keys has none. */

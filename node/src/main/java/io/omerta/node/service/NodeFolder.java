@@ -402,6 +402,11 @@ public record NodeFolder(Path root) {
         if (Files.exists(root) && !Files.isExecutable(root)) {
             throw new NodeRefusedException(root + ": the folder belongs to another user, as whom the node must be run");
         }
+        if (origin().isRestoring()) {
+            throw new NodeRefusedException(
+                    root
+                            + ": \"omerta node restore\" has not come to its end here; if it does not run any more, run it again");
+        }
         if (!Files.exists(chain())) {
             throw new NodeRefusedException(
                     root + ": there is no node here; make one with \"omerta node init --data " + root + "\"");

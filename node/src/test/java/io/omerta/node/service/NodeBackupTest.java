@@ -121,6 +121,24 @@ class NodeBackupTest {
     }
 
     @Test
+    void aRestoreThatWasCutOffLeavesNoNodeAndCanBeRunAgain() throws Exception {
+        Path backup = temporary.resolve("backup");
+        NodeBackup.write(made("node"), backup, null, null);
+        NodeFolder restored = new NodeFolder(temporary.resolve("restored"));
+        NodeBackup.restore(backup, restored, List.of(), null, null, null);
+        restored.origin().beginRestoring();
+        Files.delete(restored.journal());
+
+        String refusal =
+                assertThrows(NodeRefusedException.class, restored::requireNode).getMessage();
+        NodeBackup.restore(backup, restored, List.of(), null, null, null);
+
+        assertTrue(refusal.endsWith("run it again"), refusal);
+        restored.requireNode();
+        assertTrue(Files.exists(restored.journal()) && restored.origin().isCopy());
+    }
+
+    @Test
     void anInviteToAnotherNetworkIsRefusedAndLeavesNothing() throws Exception {
         Path backup = temporary.resolve("backup");
         NodeBackup.write(made("node"), backup, null, null);
