@@ -53,14 +53,15 @@ final class DevnetCommand implements Callable<Integer> {
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "How long the consumer uses its machine (default: ${DEFAULT-VALUE}).")
+            description = "How long the consumer uses its machine (default: ${DEFAULT-VALUE}); a real one at least 3.")
     private int seconds = 2;
 
     @Option(
             names = "--patience",
             paramLabel = "N",
-            description = "Seconds after which a step counts as failed (default: ${DEFAULT-VALUE}).")
-    private int patienceSeconds = 60;
+            description =
+                    "Seconds after which a step counts as failed (default: 60); of a real machine, its settlement (180).")
+    private @Nullable Integer patienceSeconds;
 
     @Option(
             names = "--faults",
@@ -142,7 +143,7 @@ final class DevnetCommand implements Callable<Integer> {
                             steps.add(step);
                             say(step);
                         })
-                        .run();
+                        .run(seconds, patienceSeconds == null ? 180 : patienceSeconds);
             } else {
                 session(devnet, steps);
             }
@@ -162,10 +163,14 @@ final class DevnetCommand implements Callable<Integer> {
 
     private void session(Devnet devnet, List<String> steps) throws InterruptedException, StepFailedException {
         devnet.awaitConnections();
-        new SessionLife(devnet.members(), seconds * 1_000L, patienceSeconds * 1_000L, step -> {
-                    steps.add(step);
-                    say(step);
-                })
+        new SessionLife(
+                        devnet.members(),
+                        seconds * 1_000L,
+                        (patienceSeconds == null ? 60 : patienceSeconds) * 1_000L,
+                        step -> {
+                            steps.add(step);
+                            say(step);
+                        })
                 .run();
     }
 

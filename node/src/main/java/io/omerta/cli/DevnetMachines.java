@@ -30,12 +30,14 @@ import java.util.function.Consumer;
  */
 final class DevnetMachines {
     private static final int CONSUMER = 1;
-    private static final long PATIENCE_NANOS = 180_000_000_000L;
     private static final long POLL_MILLIS = 100;
     private static final String PAGE = "a page of the consumer";
 
     /** A machine that is given back within its first second costs nothing, which would show no payment. */
-    private static final long KEPT_MILLIS = 3000;
+    private static final long KEPT_SECONDS_MIN = 3;
+
+    /** Rented besides, for the boot and the page. */
+    private static final long SETUP_SECONDS = 600;
 
     private final Devnet devnet;
     private final Path socket;
@@ -64,7 +66,11 @@ final class DevnetMachines {
         }
     }
 
-    void run() throws IOException, InterruptedException, StepFailedException {
+    /**
+     * @param seconds for which the machine is kept
+     * @param patienceSeconds for its settlement
+     */
+    void run(long seconds, long patienceSeconds) throws IOException, InterruptedException, StepFailedException {
         devnet.awaitConnections();
         tell("all " + devnet.members().size() + " nodes are connected");
         try (ServerSocket web = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
@@ -75,7 +81,7 @@ final class DevnetMachines {
                     .put("image", "small")
                     .put("cpus", 1)
                     .put("memory_bytes", 192L << 20)
-                    .put("seconds", 600);
+                    .put("seconds", SETUP_SECONDS + Math.max(0, seconds));
             wish.putArray("from");
             wish.putArray("allow").add("local:" + web.getLocalPort());
             JsonNode rented = ask(wish);
@@ -85,10 +91,10 @@ final class DevnetMachines {
             String page = output(ssh, "wget -q -O - http://consumer:" + web.getLocalPort() + "/");
             require(page.equals(PAGE), "the machine has fetched \"" + page + "\" instead of the page");
             tell("it has fetched a page through its consumer");
-            Thread.sleep(KEPT_MILLIS);
+            TimeUnit.SECONDS.sleep(Math.max(KEPT_SECONDS_MIN, seconds));
             ask(DeskClient.command("release").put("id", id));
             tell("released");
-            JsonNode over = awaitEnd(id);
+            JsonNode over = awaitEnd(id, patienceSeconds);
             String paid = over.path("credits_paid").asText();
             require(!paid.equals("0"), "the session is settled, but the provider has got nothing");
             tell("settled: " + paid + " credits for "
@@ -104,8 +110,9 @@ final class DevnetMachines {
         }
     }
 
-    private JsonNode awaitEnd(String id) throws IOException, InterruptedException, StepFailedException {
-        long until = System.nanoTime() + PATIENCE_NANOS;
+    private JsonNode awaitEnd(String id, long patienceSeconds)
+            throws IOException, InterruptedException, StepFailedException {
+        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(patienceSeconds);
         while (true) {
             for (JsonNode machine : ask(DeskClient.command("list")).path("machines")) {
                 if (machine.path("id").asText().equals(id)

@@ -177,7 +177,7 @@ final class ShellFleet implements Fleet {
         @Override
         public int run(String line, Reader reader) throws IOException {
             beforeCommand.run();
-            if (dead || interrupted || isSilent()) {
+            if (dead || released || interrupted || isSilent()) {
                 unanswered.add(id);
                 throw new IOException("nobody answers");
             }
