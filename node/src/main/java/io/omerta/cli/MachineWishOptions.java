@@ -92,7 +92,7 @@ final class MachineWishOptions {
             paramLabel = "NAME",
             description =
                     "Give it a place in a private network, where machines that you rent with the same name reach each"
-                            + " other as worker-0.swarm, worker-1.swarm and so on (default: it is alone).")
+                            + " other as worker-0.swarm, worker-1.swarm and so on (default: it is alone). Not for a swarm, which has its own.")
     private String network = "";
 
     @Option(

@@ -111,6 +111,15 @@ class MachineCommandsTest {
     }
 
     @Test
+    void aJobIsNotPutIntoAnotherNetwork() {
+        Transcript transcript = Transcript.ofFiles();
+        String line = "swarm run --count 1 --network db --data " + consumer.root() + " -- true";
+
+        assertEquals(3, Omerta.run(transcript.terminal(), line.split(" ")));
+        assertTrue(transcript.err().contains("a network of their own"), transcript::err);
+    }
+
+    @Test
     void aWrongIdDoesNotKeepTheOthersFromBeingReleased() {
         String said = said(3, consumer, "machine", "release", "yy", "zz").err();
 
