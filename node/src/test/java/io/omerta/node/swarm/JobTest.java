@@ -288,8 +288,10 @@ class JobTest {
     @Test
     void theEndOfAJobEndsItsMachines() throws Exception {
         fleet.add(1, 2);
-        start(4, whileTheTestLasts(), 2, Long.MAX_VALUE, false);
-        await(view -> view.running() == 2);
+        Path begun = Files.createDirectory(folder.resolve("begun"));
+        start(4, "touch " + begun + "/$OMERTA_TASK; " + whileTheTestLasts(), 2, Long.MAX_VALUE, false);
+        // Shells that are still starting would write into the folder while it is deleted.
+        await(view -> Files.exists(begun.resolve("0")) && Files.exists(begun.resolve("1")));
         job.end();
         await(view -> fleet.rented() == 0);
         assertEquals(Job.State.ENDED, job.state());

@@ -184,8 +184,11 @@ final class ShellFleet implements Fleet {
             ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", line.replace("/tmp/omerta-", own + "/omerta-"))
                     .redirectError(ProcessBuilder.Redirect.DISCARD);
             builder.environment().put("HOME", own.toString());
-            Process process = builder.start();
-            running.add(process);
+            Process process;
+            synchronized (running) { // an interruption finds every process that has begun
+                process = builder.start();
+                running.add(process);
+            }
             try (InputStream output = process.getInputStream()) {
                 process.getOutputStream().close();
                 reader.read(output);
@@ -213,7 +216,9 @@ final class ShellFleet implements Fleet {
         @Override
         public void interrupt() {
             interrupted = true;
-            running.forEach(Process::destroyForcibly);
+            synchronized (running) {
+                running.forEach(Process::destroyForcibly);
+            }
         }
 
         @Override
