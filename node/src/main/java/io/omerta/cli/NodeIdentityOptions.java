@@ -33,9 +33,9 @@ final class NodeIdentityOptions {
         return firstLine(passphraseFile);
     }
 
-    /** The same for a command that makes the identity if there is none. */
+    /** The same for a command that seals the identity if that is not sealed yet. */
     char @Nullable [] newPassphrase() {
-        return folder().hasIdentity() ? passphrase() : sealing(passphraseFile);
+        return folder().isSealed() ? passphrase() : sealing(passphraseFile);
     }
 
     /** The passphrase in a file, for something that is sealed now; null without one. */

@@ -1,5 +1,6 @@
 package io.omerta.cli;
 
+import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.peer.NetworkTerms;
@@ -68,12 +69,13 @@ final class NodeInitCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
-        PeerId made = create(terminal, node.folder(), new NetworkKey(network), node.newPassphrase(), self -> {
-            if (own > 0) {
-                accounts.putIfAbsent(self, own);
-            }
-            return NetworkTerms.founded(accounts);
-        });
+        PeerId made =
+                create(terminal, node.folder(), new NetworkKey(network), node.newPassphrase(), List.of(), self -> {
+                    if (own > 0) {
+                        accounts.putIfAbsent(self, own);
+                    }
+                    return NetworkTerms.founded(accounts);
+                });
         long all = accounts.values().stream().mapToLong(Long::longValue).sum();
         terminal.out()
                 .println(
@@ -106,14 +108,22 @@ final class NodeInitCommand implements Callable<Integer> {
         }
     }
 
-    /** Makes a node of a network and says who it is. */
+    /**
+     * Makes a node of a network and says who it is.
+     *
+     * @param members whom it asks first
+     */
     static PeerId create(
             Terminal terminal,
             NodeFolder folder,
             NetworkKey network,
             char @Nullable [] passphrase,
+            List<BootstrapPeer> members,
             Function<PeerId, NetworkTerms> terms) {
         Signer signer = folder.create(network, passphrase, new SecureRandom());
+        if (!members.isEmpty()) {
+            folder.introduce(members);
+        }
         folder.found(Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()), terms.apply(signer.peerId()));
         terminal.out().println("peer: " + signer.peerId().toHex());
         terminal.out().println("short id: " + ShortPeerId.of(signer.peerId()).hex());

@@ -32,8 +32,8 @@ final class NodeJoinCommand implements Callable<Integer> {
     public Integer call() {
         Invite read = InviteLink.parse(invite, Instant.now());
         NetworkTerms terms = AgreedTerms.of(read);
-        NodeInitCommand.create(terminal, node.folder(), read.key(), node.newPassphrase(), self -> terms);
-        node.folder().introduce(read.bootstrap());
+        NodeInitCommand.create(
+                terminal, node.folder(), read.key(), node.newPassphrase(), read.bootstrap(), self -> terms);
         return CliExit.HELD.code();
     }
 }

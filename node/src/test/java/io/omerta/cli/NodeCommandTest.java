@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.store.FileJournal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -249,6 +251,43 @@ class NodeCommandTest {
         String peer = transcript.out().strip().substring("peer: ".length());
         assertEquals(0, node("init", folder, "--founder", peer + "=5"), transcript.err());
         assertTrue(transcript.out().contains("money: 5 credits of 5 in"), transcript.out());
+    }
+
+    @Test
+    void anIdentityThatWasPreparedInClearIsSealedWithItsNode() throws IOException {
+        Path folder = temporary.resolve("node");
+        String passphrase =
+                Files.writeString(temporary.resolve("passphrase"), "secret").toString();
+        String peer = new NodeFolder(folder).prepare(null, new SecureRandom()).toHex();
+
+        assertEquals(0, node("init", folder, "--passphrase-file", passphrase), transcript.err());
+
+        assertTrue(transcript.out().contains("peer: " + peer), transcript.out());
+        assertTrue(new NodeFolder(folder).isSealed());
+    }
+
+    @Test
+    void aNodeWhoseMakingWasCutOffIsNoneAndIsMadeAgainWithItsIdentity() throws IOException {
+        Path folder = temporary.resolve("node");
+        String peer = new NodeFolder(folder)
+                .create(new NetworkKey(new byte[NetworkKey.BYTES]), null, new SecureRandom())
+                .peerId()
+                .toHex();
+        Files.createFile(folder.resolve("chain"));
+
+        assertEquals(3, node("start", folder));
+        assertTrue(transcript.err().contains("run it again"), transcript.err());
+        assertEquals(0, node("init", folder), transcript.err());
+        assertTrue(transcript.out().contains("peer: " + peer), transcript.out());
+    }
+
+    @Test
+    void aNodeThatHasLostItsChainIsNotTakenForOneThatWasCutOff() throws IOException {
+        Path folder = made("node");
+        Files.delete(folder.resolve("chain"));
+
+        assertEquals(3, node("init", folder));
+        assertTrue(transcript.err().contains("the folder is not empty"), transcript.err());
     }
 
     @Test

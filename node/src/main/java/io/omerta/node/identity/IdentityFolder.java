@@ -1,11 +1,14 @@
 package io.omerta.node.identity;
 
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.KeyFile.Kind;
 import io.omerta.node.noise.StaticKey;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,22 @@ public final class IdentityFolder {
     public static PeerId create(Path folder, byte[] secret, char @Nullable [] passphrase, SecureRandom random) {
         KeyFile.create(folder.resolve(IDENTITY), Kind.IDENTITY, secret, passphrase, random);
         return KeyPair.ofPrivateKey(secret).peerId();
+    }
+
+    /**
+     * Seals an identity that is in clear.
+     *
+     * @throws InvalidIdentityException if it cannot be read or written
+     */
+    public static void seal(Path folder, char[] passphrase, SecureRandom random) {
+        Path file = folder.resolve(IDENTITY);
+        Path sealed = folder.resolve(IDENTITY + ".sealed");
+        KeyFile.create(sealed, Kind.IDENTITY, KeyFile.read(file, Kind.IDENTITY, null), passphrase, random);
+        try {
+            Files.move(sealed, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new InvalidIdentityException(file + ": cannot be written: " + FileTrouble.reason(e), e);
+        }
     }
 
     /**

@@ -18,9 +18,10 @@ import java.nio.file.Path;
  * <p>A disk that was put back as a whole cannot be told so; what the neighbours know still tells.
  */
 final class FolderOrigin {
-    private static final String FILE = "origin";
+    static final String FILE = "origin";
     private static final String DOUBTFUL = "doubtful";
     private static final String RESTORING = "restoring";
+    private static final String MAKING = "making";
 
     private final Path mark;
     private final Path marked;
@@ -33,8 +34,7 @@ final class FolderOrigin {
 
     /** Folders of earlier versions have no mark, and are taken for originals. */
     boolean isCopy() throws IOException {
-        return Files.exists(mark)
-                && !Files.readString(mark, StandardCharsets.UTF_8).strip().equals(entry());
+        return Files.exists(mark) && !read().equals(entry());
     }
 
     /** This is the original from now on. */
@@ -54,11 +54,29 @@ final class FolderOrigin {
 
     /** Whether a restore into the folder has begun and not ended. */
     boolean isRestoring() {
+        return says(RESTORING);
+    }
+
+    /** The folder is no node, whatever is in it, until it is {@linkplain #settle settled}. */
+    void beginMaking() {
+        write(() -> MAKING);
+    }
+
+    /** Whether the making of a node in the folder has begun and not ended. */
+    boolean isMaking() {
+        return says(MAKING);
+    }
+
+    private boolean says(String word) {
         try {
-            return Files.readString(mark, StandardCharsets.UTF_8).strip().equals(RESTORING);
+            return read().equals(word);
         } catch (IOException none) {
             return false;
         }
+    }
+
+    private String read() throws IOException {
+        return Files.readString(mark, StandardCharsets.UTF_8).strip();
     }
 
     private interface Content {

@@ -134,9 +134,9 @@ public final class NodeBackup {
                                 + " money; give --invite with an invite of a member, or copy the file \"terms\" of one there");
             }
             if (wasCutOff) {
-                to.clear();
+                to.fresh().clear(List.of());
             }
-            to.makeEmpty();
+            to.fresh().makeEmpty();
             boolean whole = false;
             try {
                 to.origin().beginRestoring();
@@ -153,7 +153,7 @@ public final class NodeBackup {
                 whole = true;
             } finally {
                 if (!whole) {
-                    to.clear();
+                    to.fresh().clear(List.of());
                 }
             }
         } catch (IOException e) {

@@ -21,7 +21,6 @@ import io.omerta.protocol.crypto.CachingVerifier;
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
-import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.peer.PeerObserver;
@@ -33,11 +32,9 @@ import io.omerta.protocol.wire.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where a node keeps everything. One folder is one member of one network. */
@@ -140,6 +137,11 @@ public record NodeFolder(Path root) {
         return Files.exists(identityKey());
     }
 
+    /** Whether there is an identity that needs a passphrase. */
+    public boolean isSealed() {
+        return hasIdentity() && KeyFile.isSealed(identityKey());
+    }
+
     /**
      * Makes an identity for a node that is made later, in this folder: so that it can be given something before.
      *
@@ -150,95 +152,59 @@ public record NodeFolder(Path root) {
             throw new NodeRefusedException(root + ": there is an identity already, which stays as it is; its key is "
                     + identity(passphrase, random).signer().peerId().toHex());
         }
-        makeEmpty();
+        fresh().makeEmpty();
         return IdentityFolder.create(root, passphrase, random);
     }
 
-    /** Whether there is an identity, and nothing else. */
-    private boolean isPrepared() {
-        if (!Files.isDirectory(root)) {
-            return false;
-        }
-        try (Stream<Path> content = Files.list(root)) {
-            List<String> names =
-                    content.map(file -> file.getFileName().toString()).toList();
-            return names.contains("identity.key")
-                    && List.of("identity.key", "machine.key").containsAll(names);
-        } catch (IOException e) {
-            return false; // what is wrong with it is said by who tries to write there
-        }
-    }
-
     /**
-     * Makes a new node with a new identity.
+     * Begins a new node, with the identity that is prepared here or a new one. It is one when it is {@linkplain #found founded}.
      *
      * @param passphrase seals the identity, or null
      * @return who it is
      * @throws NodeRefusedException if there is a node already, or the folder cannot be written
      */
     public Signer create(NetworkKey network, char @Nullable [] passphrase, SecureRandom random) {
-        if (isPrepared()) {
-            Signer signer = identity(passphrase, random).signer();
-            KeyFile.create(networkKey(), KeyFile.Kind.NETWORK, network.secret(), null, random);
-            return signer;
+        requireNoNode();
+        fresh().begin();
+        if (!hasIdentity()) {
+            IdentityFolder.create(root, passphrase, random);
+        } else if (passphrase != null && !isSealed()) {
+            IdentityFolder.seal(root, passphrase, random);
         }
-        byte[] identity = new byte[KeyPair.PRIVATE_KEY_BYTES];
-        random.nextBytes(identity);
-        return create(network, identity, passphrase, random);
+        return join(network, passphrase, random);
     }
 
     /**
-     * Makes a new node with the identity that a private key stands for.
+     * The same with the identity that a private key stands for, in an empty folder.
      *
      * @throws NodeRefusedException as above
      */
     public Signer create(NetworkKey network, byte[] identity, char @Nullable [] passphrase, SecureRandom random) {
-        if (Files.exists(chain())) {
+        requireNoNode();
+        fresh().makeEmpty();
+        origin().beginMaking();
+        IdentityFolder.create(root, identity, passphrase, random);
+        return join(network, passphrase, random);
+    }
+
+    private void requireNoNode() {
+        if (Files.exists(chain()) && !origin().isMaking()) {
             throw new NodeRefusedException(root + ": there is a node already; it stays as it is");
         }
-        makeEmpty();
-        IdentityFolder.create(root, identity, passphrase, random);
+    }
+
+    private Signer join(NetworkKey network, char @Nullable [] passphrase, SecureRandom random) {
+        Signer signer = identity(passphrase, random).signer();
         KeyFile.create(networkKey(), KeyFile.Kind.NETWORK, network.secret(), null, random);
-        return identity(passphrase, random).signer();
+        return signer;
+    }
+
+    NewFolder fresh() {
+        return new NewFolder(root, origin());
     }
 
     /**
-     * Makes the folder, for its owner alone.
-     *
-     * @throws NodeRefusedException if it cannot be made, or something is in it
-     */
-    void makeEmpty() {
-        try {
-            Files.createDirectories(root);
-            requireEmpty();
-            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
-        } catch (IOException e) {
-            throw new NodeRefusedException(
-                    root + ": the folder cannot be made or is another's: " + FileTrouble.reason(e), e);
-        }
-    }
-
-    /** Removes the files of a folder that was just made, and leaves the folder. */
-    void clear() throws IOException {
-        try (Stream<Path> content = Files.list(root)) {
-            for (Path file : content.toList()) {
-                Files.delete(file);
-            }
-        }
-    }
-
-    /** What else is in the folder would be the owner's alone from now on, and might be taken for a part of the node. */
-    private void requireEmpty() throws IOException {
-        try (Stream<Path> content = Files.list(root)) {
-            if (content.findAny().isPresent()) {
-                throw new NodeRefusedException(
-                        root + ": the folder is not empty; a node needs one of its own, which it makes itself");
-            }
-        }
-    }
-
-    /**
-     * Writes what a new node begins with. There is a node when the chain is there, which is why that comes last.
+     * Writes the last that a new node begins with: from then on it is one.
      *
      * @throws NodeRefusedException if it cannot be written
      */
@@ -249,8 +215,8 @@ public record NodeFolder(Path root) {
             throw new NodeRefusedException(config() + ": cannot be written: " + FileTrouble.reason(e), e);
         }
         TermsFile.write(terms(), terms);
-        origin().settle();
         ChainFile.write(chain(), chain);
+        origin().settle();
     }
 
     /** Writes what a new node has noted before its first start. */
@@ -406,6 +372,11 @@ public record NodeFolder(Path root) {
             throw new NodeRefusedException(
                     root
                             + ": \"omerta node restore\" has not come to its end here; if it does not run any more, run it again");
+        }
+        if (origin().isMaking()) {
+            throw new NodeRefusedException(
+                    root
+                            + ": \"omerta node init\" or \"join\" has not come to its end here; if it does not run any more, run it again");
         }
         if (!Files.exists(chain())) {
             throw new NodeRefusedException(

@@ -1,0 +1,89 @@
+package io.omerta.node.service;
+
+import io.omerta.node.file.FileTrouble;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Makes room for a node in a folder. Nothing is removed but what a command has left there that was cut off. */
+final class NewFolder {
+    private static final List<String> IDENTITY = List.of("identity.key", "machine.key");
+
+    private final Path root;
+    private final FolderOrigin origin;
+
+    NewFolder(Path root, FolderOrigin origin) {
+        this.root = root;
+        this.origin = origin;
+    }
+
+    /**
+     * Marks the folder as that of a node that is being made. An identity that is there stays.
+     *
+     * @throws NodeRefusedException if it cannot be made, or something else is in it
+     */
+    void begin() {
+        if (origin.isMaking()) {
+            clear(IDENTITY);
+        } else if (!isPrepared()) {
+            makeEmpty();
+        }
+        origin.beginMaking();
+    }
+
+    /** Whether there is an identity, and nothing else. */
+    private boolean isPrepared() {
+        try {
+            List<String> names = names();
+            return names.contains(IDENTITY.get(0)) && IDENTITY.containsAll(names);
+        } catch (IOException e) {
+            return false; // what is wrong with it is said by who tries to write there
+        }
+    }
+
+    private List<String> names() throws IOException {
+        try (Stream<Path> content = Files.list(root)) {
+            return content.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+
+    /**
+     * Makes the folder, for its owner alone.
+     *
+     * @throws NodeRefusedException if it cannot be made, or something is in it
+     */
+    void makeEmpty() {
+        try {
+            Files.createDirectories(root);
+            // What else is in the folder would be the owner's alone from now on, and might be taken for a part of the
+            // node.
+            if (!names().isEmpty()) {
+                throw new NodeRefusedException(
+                        root + ": the folder is not empty; a node needs one of its own, which it makes itself");
+            }
+            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+        } catch (IOException e) {
+            throw new NodeRefusedException(
+                    root + ": the folder cannot be made or is another's: " + FileTrouble.reason(e), e);
+        }
+    }
+
+    /** Removes the files of a node that was not finished, but for some; its mark goes last, or stays if any file does. */
+    void clear(List<String> kept) {
+        try {
+            for (String name : names()) {
+                if (!kept.contains(name) && !name.equals(FolderOrigin.FILE)) {
+                    Files.delete(root.resolve(name));
+                }
+            }
+            if (kept.isEmpty()) {
+                Files.deleteIfExists(root.resolve(FolderOrigin.FILE));
+            }
+        } catch (IOException e) {
+            throw new NodeRefusedException(root + ": the folder cannot be emptied: " + FileTrouble.reason(e), e);
+        }
+    }
+}
