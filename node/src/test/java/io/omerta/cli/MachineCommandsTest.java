@@ -63,7 +63,7 @@ class MachineCommandsTest {
 
     private static Transcript said(int exitCode, NodeFolder node, String... words) {
         List<String> all = new ArrayList<>(List.of(words));
-        all.addAll(List.of("--data", node.root().toString()));
+        all.addAll(2, List.of("--data", node.root().toString()));
         Transcript transcript = Transcript.ofFiles();
         assertEquals(exitCode, Omerta.run(transcript.terminal(), all.toArray(String[]::new)), transcript::err);
         return transcript;
@@ -112,11 +112,10 @@ class MachineCommandsTest {
 
     @Test
     void aJobIsNotPutIntoAnotherNetwork() {
-        Transcript transcript = Transcript.ofFiles();
-        String line = "swarm run --count 1 --network db --data " + consumer.root() + " -- true";
+        String said = said(3, consumer, "swarm", "run", "--count", "1", "--network", "db", "--", "true")
+                .err();
 
-        assertEquals(3, Omerta.run(transcript.terminal(), line.split(" ")));
-        assertTrue(transcript.err().contains("a network of their own"), transcript::err);
+        assertTrue(said.contains("a network of their own"), said);
     }
 
     @Test

@@ -198,7 +198,7 @@ public final class Job implements AutoCloseable {
         List<Fleet.Machine> present;
         int wanted;
         synchronized (this) {
-            present = List.copyOf(machines.values());
+            present = present();
             wanted = Math.min(order.machines() - machines.size() - renting.size(), book.waiting() - renting.size());
         }
         silences.look(present, tick());
@@ -220,7 +220,7 @@ public final class Job implements AutoCloseable {
 
     /** None while more are being rented. */
     private synchronized List<Fleet.Machine> allMachines() {
-        return renting.isEmpty() ? List.copyOf(machines.values()) : List.of();
+        return renting.isEmpty() ? present() : List.of();
     }
 
     /** Begins to rent up to so many machines, where the job has the fewest; gives how many. */
