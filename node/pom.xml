@@ -38,6 +38,7 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId></dependency>
+    <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId></dependency>
     <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId></dependency>
     <!-- EPL 2.0. Places the states of diagrams; its serializer and the annotations of Guava are not needed. -->
     <dependency>

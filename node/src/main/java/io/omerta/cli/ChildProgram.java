@@ -30,27 +30,35 @@ final class ChildProgram implements ScenarioTools.Program {
         words.addAll(1, confinement.options());
         words.addAll(arguments);
         Process process = new ProcessBuilder(words).start();
-        EndHook end = EndHook.add(process.toHandle()::destroy); // nobody else would keep it to its time
         try {
             process.getOutputStream().close();
-            CompletableFuture<String> results =
-                    CompletableFuture.supplyAsync(() -> text(process.inputReader(StandardCharsets.UTF_8), line -> {}));
-            CompletableFuture<String> notes =
-                    CompletableFuture.supplyAsync(() -> text(process.errorReader(StandardCharsets.UTF_8), say));
-            boolean tookTooLong = !process.waitFor(seconds, TimeUnit.SECONDS);
-            if (tookTooLong) {
-                // By its handle: ending the process itself closes the streams on which it says what it has.
-                process.toHandle().destroy();
-                if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                    process.toHandle().destroyForcibly();
-                    process.waitFor();
-                }
+            CompletableFuture<String> results = read(process.inputReader(StandardCharsets.UTF_8), line -> {});
+            CompletableFuture<String> notes = read(process.errorReader(StandardCharsets.UTF_8), say);
+            boolean tookTooLong;
+            try {
+                tookTooLong = !process.waitFor(seconds, TimeUnit.SECONDS);
+            } finally {
+                end(process);
             }
             return new ScenarioTools.Output(process.exitValue(), results.join(), notes.join(), tookTooLong);
         } finally {
             process.destroyForcibly();
-            end.remove();
         }
+    }
+
+    /** By its handle: ending the process itself closes the streams on which it says what it has. */
+    private static void end(Process process) throws InterruptedException {
+        process.toHandle().destroy();
+        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            process.toHandle().destroyForcibly();
+            process.waitFor();
+        }
+    }
+
+    /** On a thread of its own: in a shared pool, long runs would keep all other calls waiting. */
+    private static CompletableFuture<String> read(BufferedReader reader, Consumer<String> each) {
+        return CompletableFuture.supplyAsync(
+                () -> text(reader, each), task -> new Thread(task, "output of a run").start());
     }
 
     private static String text(BufferedReader reader, Consumer<String> each) {

@@ -40,14 +40,12 @@ final class MachineDeskOptions {
 
     /** Rents a machine which the node gives back after its use, or when this program ends in whatever way, unless it is kept. */
     int borrow(ObjectNode request, Consumer<String> say, Use use) throws InterruptedException {
-        return withClient(client -> use.of(client.ask(request.put("lent", true), say)));
+        return withClient(client -> use.of(client.borrow(request, say)));
     }
 
     /** Lets a borrowed machine outlast this program. */
     void keep(JsonNode machine) {
-        if (machine.path("lent").asBoolean()) { // a node of an earlier program has kept it by itself
-            ask(DeskClient.command("keep").put("id", machine.path("id").asText()));
-        }
+        JsonNode unused = withClient(client -> client.keep(machine));
     }
 
     private interface Talk<T, E extends Exception> {

@@ -75,8 +75,11 @@ final class McpCommand implements Callable<Integer> {
                             machines, node.folder().root().resolve("agents").resolve("spent.json"), limit, allow)
                     .tools());
             tools.addAll(new ScenarioTools(new ChildProgram(confinement), out).tools());
-            new AgentServer(BuildInfo.ofProcess().version(), INSTRUCTIONS, tools)
-                    .serve(System.in, terminal.out().stream());
+            AgentServer server = new AgentServer(
+                    BuildInfo.ofProcess().version(), INSTRUCTIONS, tools, System.in, terminal.out().stream());
+            EndHook end = EndHook.add(server::end);
+            server.serve();
+            end.remove();
         }
         return CliExit.HELD.code();
     }

@@ -12,10 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** Seven nodes, of which the first rents out real machines and the second has an image for them. */
-final class RentingDevnet {
+public final class RentingDevnet {
     private RentingDevnet() {}
 
-    static Devnet start(Path folder) throws IOException, InterruptedException {
+    public static Devnet start(Path folder) throws IOException, InterruptedException {
         Guests.qemu();
         ImageStore made = Guests.store();
         Devnet devnet = Devnet.foundWithMachines(folder, Devnet.NODES_MIN, "127.0.0.1:9");

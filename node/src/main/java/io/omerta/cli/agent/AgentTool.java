@@ -13,6 +13,8 @@ public record AgentTool(String name, String description, boolean readOnly, ToolI
     /** Does it. */
     public interface Action {
         /**
+         * Is interrupted if the agent cancels the call.
+         *
          * @param say takes a line for each step of something that takes its time
          * @return text for the agent
          * @throws ToolException if nothing comes of it, with the reason

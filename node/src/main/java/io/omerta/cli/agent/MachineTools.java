@@ -11,8 +11,6 @@ import io.omerta.node.rent.RentingSteps;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,19 +24,13 @@ import java.util.function.Consumer;
  * where its machines may go, its owner says and no argument changes.
  */
 public final class MachineTools {
-    /** Longest answer: more would fill an agent's memory. */
-    private static final int OUTPUT_BYTES_MAX = 40_000;
-
-    private static final int FILE_BYTES_MAX = 4 << 20;
     private static final int MINUTES_MAX = 1_440;
     private static final int PORT_MAX = 65_535;
-
-    /** Exit code of a command that had no more time, and was ended by the signal that none can ignore. */
-    private static final int KILLED = 137;
 
     private static final JsonMapper JSON = new JsonMapper();
 
     private final RentedMachines machines;
+    private final MachineWork work;
     private final Spending spending;
     private final List<String> allow;
 
@@ -49,6 +41,7 @@ public final class MachineTools {
      */
     public MachineTools(RentedMachines machines, Path ledger, long limitMicros, List<String> allow) {
         this.machines = machines;
+        this.work = new MachineWork(machines);
         this.spending = new Spending(ledger, limitMicros, System::currentTimeMillis);
         this.allow = List.copyOf(allow);
     }
@@ -93,7 +86,7 @@ public final class MachineTools {
                         "Reads a file of a machine, and gives it as \"text\", or as \"base64\" if it is none.",
                         true,
                         machine().text("path", "Path on the machine."),
-                        (arguments, say) -> read(arguments)),
+                        (arguments, say) -> work.read(running(arguments), arguments.text("path"))),
                 new AgentTool(
                         "machine_write_file",
                         "Writes a file on a machine, and makes the folders that it is in.",
@@ -142,20 +135,21 @@ public final class MachineTools {
     private String rent(ToolArguments arguments, Consumer<String> say) throws IOException {
         long seconds = arguments.number("minutes", 1) * 60;
         String reservation = "reserved " + UUID.randomUUID();
-        long priceMax = priceMax(arguments);
-        long microsPerHour = spending.reserve(reservation, seconds, priceMax);
-        Wish wish = new Wish(
+        Wish asked = new Wish(
                 List.of(),
                 arguments.text("image", "small"),
                 new MachineSize((int) arguments.number("cpus", 1), arguments.number("memory_mib", 512) << 20),
                 seconds,
-                microsPerHour,
+                priceMax(arguments),
                 allow,
                 "");
+        // No more is set aside than it may cost, so that something is left for other calls meanwhile.
+        long priceMax = spending.leftMicros() == 0 ? 0 : machines.microsPerHourMax(asked);
+        long microsPerHour = spending.reserve(reservation, seconds, priceMax);
         String id = "";
         List<String> locked = new ArrayList<>();
         try {
-            id = machines.rent(wish, line -> {
+            id = machines.rent(asked.atMost(microsPerHour), line -> {
                 RentingSteps.locked(line).ifPresent(locked::add);
                 say.accept(line);
             });
@@ -166,6 +160,7 @@ public final class MachineTools {
                                     + " credits an hour for so long a time, and every machine costs more: ask for fewer minutes")
                     : e;
         } finally {
+            boolean unused = Thread.interrupted(); // a cancelled call has to ask for the price still
             if (id.isEmpty() && locked.isEmpty()) {
                 spending.dropped(reservation);
             } else if (id.isEmpty()) {
@@ -174,10 +169,8 @@ public final class MachineTools {
                 spending.released(locked.get(0));
             }
         }
-        JsonNode machine = entry(id);
-        spending.rented(
-                reservation, id, Amount.micros(machine.path("credits_per_hour").asText()));
-        return withMoney().setAll((ObjectNode) machine).toPrettyString();
+        spending.rented(reservation, id, priceOf(id, microsPerHour));
+        return withMoney().setAll((ObjectNode) entry(id)).toPrettyString();
     }
 
     /** What an hour of a machine costs; the most that it may if the node does not say. */
@@ -235,58 +228,30 @@ public final class MachineTools {
         return id;
     }
 
-    private String run(ToolArguments arguments) throws IOException {
-        long seconds = arguments.number("seconds", 600);
-        // What follows keeps a shell there that can tell of the command's end.
-        String line = "timeout -s KILL " + seconds + " sh -c " + RentedMachines.quoted(arguments.text("command"))
-                + "; exit $?";
-        long began = System.nanoTime();
-        RentedMachines.Result result = machines.run(
-                running(arguments), line, arguments.text("input").getBytes(StandardCharsets.UTF_8), OUTPUT_BYTES_MAX);
-        boolean tooLong = result.exitCode() == KILLED && System.nanoTime() - began >= seconds * 1_000_000_000;
-        return JSON.createObjectNode()
-                .put("exit_code", result.exitCode())
-                .put("took_too_long", tooLong)
-                .put("output", result.out())
-                .put("error_output", result.err())
-                .put("cut", result.cut())
-                .toPrettyString();
+    private String run(ToolArguments arguments) throws IOException, InterruptedException {
+        return work.run(
+                running(arguments),
+                arguments.text("command"),
+                arguments.text("input"),
+                arguments.number("seconds", 600));
     }
 
-    private String read(ToolArguments arguments) throws IOException {
-        return content(machines.read(running(arguments), arguments.text("path"), FILE_BYTES_MAX));
-    }
-
-    /** As machine_write_file takes it. Base64 is text too, so the answer has to say which it is. */
-    static String content(byte[] bytes) {
-        ObjectNode answer = JSON.createObjectNode();
-        try {
-            answer.put(
-                    "text",
-                    StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(bytes))
-                            .toString());
-        } catch (CharacterCodingException e) {
-            answer.put("base64", Base64.getEncoder().encodeToString(bytes));
-        }
-        return answer.toPrettyString();
-    }
-
-    private String write(ToolArguments arguments) throws IOException {
+    private static byte[] content(ToolArguments arguments) {
         if (arguments.has("text") == arguments.has("base64")) {
             throw new ToolException("give either text or base64");
         }
-        byte[] content;
         try {
-            content = arguments.has("text")
+            return arguments.has("text")
                     ? arguments.text("text").getBytes(StandardCharsets.UTF_8)
                     : Base64.getDecoder().decode(arguments.text("base64").replaceAll("\\s", ""));
         } catch (IllegalArgumentException e) {
             throw new ToolException("base64: " + e.getMessage());
         }
-        machines.write(running(arguments), arguments.text("path"), content);
-        return content.length + " bytes written to " + arguments.text("path");
+    }
+
+    private String write(ToolArguments arguments) throws IOException, InterruptedException {
+        byte[] content = content(arguments);
+        return work.write(running(arguments), arguments.text("path"), content);
     }
 
     private String forward(ToolArguments arguments) throws IOException {

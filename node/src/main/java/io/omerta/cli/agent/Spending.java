@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
@@ -118,12 +119,22 @@ final class Spending {
                 limitMicros - entries.values().stream().mapToLong(Entry::micros).sum());
     }
 
+    /** Also for a thread that is interrupted, which has to write down what came of its call. */
+    private static FileLock lock(FileChannel channel) throws IOException {
+        FileLock lock = channel.tryLock();
+        while (lock == null) {
+            LockSupport.parkNanos(1_000_000);
+            lock = channel.tryLock();
+        }
+        return lock;
+    }
+
     /** One after the other, whichever process it is. */
     private synchronized <T> T changed(Change<T> change) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Path lockFile = file.resolveSibling(file.getFileName() + ".lock");
         try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock unused = channel.lock()) {
+                FileLock unused = lock(channel)) {
             Map<String, Entry> entries = Files.exists(file)
                     ? JSON.readValue(Files.readAllBytes(file), new TypeReference<TreeMap<String, Entry>>() {})
                     : new TreeMap<>();

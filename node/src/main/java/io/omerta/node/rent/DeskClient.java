@@ -54,6 +54,18 @@ public final class DeskClient implements Closeable {
         }
     }
 
+    /** Rents a machine which the node gives back when this connection ends, in whatever way, unless it is kept. */
+    public JsonNode borrow(ObjectNode request, Consumer<String> say) throws IOException {
+        return ask(request.put("lent", true), say);
+    }
+
+    /** Lets a machine outlast the connection by which it was borrowed, which is another one than this. */
+    public JsonNode keep(JsonNode machine) throws IOException {
+        return machine.path("lent").asBoolean() // a node of an earlier program has kept it by itself
+                ? ask(command("keep").put("id", machine.path("id").asText()), line -> {})
+                : machine;
+    }
+
     /** Others have a part in these texts, and they are printed on a terminal. */
     public static String printable(String text) {
         return text.replaceAll("[\\p{Cc}&&[^\n\t]]", "");

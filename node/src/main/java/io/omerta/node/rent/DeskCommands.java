@@ -41,7 +41,7 @@ final class DeskCommands implements MachineDesk.Handler {
         String command = request.path("command").asText();
         String id = request.path("id").asText().toLowerCase(Locale.ROOT);
         return switch (command) {
-            case "offers" -> offers();
+            case "offers" -> offers(request.path("wish"));
             case "request" -> {
                 rent(request, client);
                 yield null;
@@ -104,10 +104,15 @@ final class DeskCommands implements MachineDesk.Handler {
         return port;
     }
 
-    private ObjectNode offers() {
+    /** @param wish for which it is also said what an hour would cost at most; may be missing */
+    private ObjectNode offers(JsonNode wish) throws IOException {
+        List<Offer> all = tenant.offers();
         ObjectNode answer = object();
+        if (wish.isObject()) {
+            answer.put("micros_per_hour_max", Offer.dearest(wishes.read(wish), all));
+        }
         ArrayNode offers = answer.putArray("offers");
-        tenant.offers().forEach(offer -> offers.addObject()
+        all.forEach(offer -> offers.addObject()
                 .put("provider", offer.provider().toHex())
                 .put("free", offer.free())
                 .put("cpus", offer.cpus())

@@ -70,6 +70,16 @@ public record Offer(
         return wish.atMost(DEARER_MAX * Math.max(cheapest, USUAL_MICROS_PER_HOUR));
     }
 
+    /** The most that an hour would cost for a wish; its limit if no offer suits. */
+    static long dearest(Wish wish, List<Offer> offers) {
+        Wish bounded = bound(wish, offers);
+        return offers.stream()
+                .filter(offer -> offer.wouldSuit(bounded))
+                .mapToLong(Offer::microsPerHour)
+                .max()
+                .orElse(bounded.microsPerHourMax());
+    }
+
     /** Whether a machine as somebody wants it can be had there, now. */
     boolean suits(Wish wish) {
         return free > 0 && wouldSuit(wish);

@@ -47,13 +47,31 @@ public final class RentedMachines implements AutoCloseable {
         return DeskClient.rented(socket);
     }
 
+    /** The most that an hour would cost of a machine that is rented now. */
+    public long microsPerHourMax(Wish wish) throws IOException {
+        ObjectNode command = DeskClient.command("offers");
+        command.set("wish", request(wish));
+        return DeskClient.ask(socket, command).path("micros_per_hour_max").asLong(wish.microsPerHourMax());
+    }
+
     /**
-     * Rents a machine and waits until it can be used, which may take minutes.
+     * Rents a machine and waits until it can be used, which may take minutes. If the thread is interrupted or the program ends
+     * before, it is given back.
      *
      * @param say takes a line for each step
      * @return its id
      */
     public String rent(Wish wish, Consumer<String> say) throws IOException {
+        try (DeskClient client = DeskClient.open(socket)) {
+            JsonNode machine = client.borrow(request(wish), say);
+            try (DeskClient keeper = DeskClient.open(socket)) {
+                JsonNode unused = keeper.keep(machine);
+            }
+            return machine.path("id").asText();
+        }
+    }
+
+    private static ObjectNode request(Wish wish) {
         ObjectNode command = DeskClient.command("request")
                 .put("image", wish.image())
                 .put("cpus", wish.size().cpus())
@@ -67,9 +85,7 @@ public final class RentedMachines implements AutoCloseable {
         wish.from().forEach(provider -> from.add(provider.toHex()));
         ArrayNode allow = command.putArray("allow");
         wish.allow().forEach(allow::add);
-        try (DeskClient client = DeskClient.open(socket)) {
-            return client.ask(command, say).path("id").asText();
-        }
+        return command;
     }
 
     /**

@@ -72,7 +72,7 @@ public record Wish(
     }
 
     /** The same with another limit to its price. */
-    Wish atMost(long microsPerHour) {
+    public Wish atMost(long microsPerHour) {
         return new Wish(from, image, size, seconds, microsPerHour, allow, network, mayLeave, start);
     }
 

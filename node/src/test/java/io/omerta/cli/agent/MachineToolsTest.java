@@ -59,6 +59,7 @@ class MachineToolsTest {
                 5 * Credits.MICROS,
                 node.last("request").path("micros_per_hour_max").asLong());
         assertEquals("6", rented.path("credits_left").asText(), "it was had for 2 credits an hour");
+        assertEquals(rented.path("id"), node.last("keep").path("id"));
     }
 
     @Test
@@ -85,10 +86,10 @@ class MachineToolsTest {
     @Test
     void aFileInBase64IsToldFromATextThatLooksSo() throws Exception {
         JsonMapper json = new JsonMapper();
-        assertEquals(json.readTree("{\"base64\": \"/w==\"}"), json.readTree(MachineTools.content(new byte[] {-1})));
+        assertEquals(json.readTree("{\"base64\": \"/w==\"}"), json.readTree(MachineWork.content(new byte[] {-1})));
         assertEquals(
                 json.readTree("{\"text\": \"/w==\"}"),
-                json.readTree(MachineTools.content(new byte[] {'/', 'w', '=', '='})));
+                json.readTree(MachineWork.content(new byte[] {'/', 'w', '=', '='})));
     }
 
     @Test

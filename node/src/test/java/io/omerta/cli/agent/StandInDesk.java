@@ -96,7 +96,7 @@ final class StandInDesk implements AutoCloseable {
                 if (!refusal.isEmpty()) {
                     return done.put("error", refusal);
                 }
-                done.put("id", rentedByHand());
+                done.put("id", rentedByHand()).put("lent", true);
             }
             case "list" -> {
                 ArrayNode list = done.putArray("machines");

@@ -142,6 +142,16 @@ class PricesTest {
     }
 
     @Test
+    void theDearestThatMayBePaidIsNotWhatAnybodyAsks() {
+        offers(1, Credits.MICROS, 0);
+        offers(2, 3 * Credits.MICROS, 1);
+        offers(3, 500 * Credits.MICROS, 1);
+
+        assertEquals(3 * Credits.MICROS, Offer.dearest(ANY, tenant.offers()));
+        assertEquals(500 * Credits.MICROS, Offer.dearest(ANY.atMost(600 * Credits.MICROS), tenant.offers()));
+    }
+
+    @Test
     void theCheapestProviderCannotMakeEveryRequestFail() {
         PeerId cheapest = offers(1, Credits.MICROS, 1);
         PeerId dearer = offers(2, 2 * Credits.MICROS, 1);
