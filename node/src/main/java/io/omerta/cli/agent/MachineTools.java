@@ -194,7 +194,11 @@ public final class MachineTools {
 
     private static long priceMax(ToolArguments arguments) {
         try {
-            return arguments.has("price_max") ? Amount.micros(arguments.text("price_max")) : Long.MAX_VALUE;
+            long micros = arguments.has("price_max") ? Amount.micros(arguments.text("price_max")) : Long.MAX_VALUE;
+            if (micros == 0) {
+                throw new ToolException("price_max: no machine is free; give more than 0, or leave it out");
+            }
+            return micros;
         } catch (IllegalArgumentException e) {
             throw new ToolException("price_max: " + e.getMessage());
         }
