@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         name = "doctor",
         description = "Check that this machine can run scenarios; ends with 3 if it cannot.",
         sortOptions = false)
-final class DoctorCommand implements Callable<Integer> {
+final class DoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
     private final Terminal terminal;
 
     @Option(names = "--out", paramLabel = "DIR", description = "Folder for results (default: ${DEFAULT-VALUE}).")

@@ -1,6 +1,6 @@
 package io.omerta.cli;
 
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 
 /** Does something if the program is ended from outside, by Ctrl-C for example, before a command is done. */
 final class EndHook {
@@ -17,11 +17,11 @@ final class EndHook {
     }
 
     /** Says that the command is done. Does not return if the program is ending: what is left to do is being done then. */
-    void remove() throws InterruptedException {
+    void remove() {
         try {
             Runtime.getRuntime().removeShutdownHook(thread);
         } catch (IllegalStateException ending) {
-            TimeUnit.DAYS.sleep(1);
+            new Semaphore(0).acquireUninterruptibly();
         }
     }
 }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "copy",
         description = "Copy files and folders into a folder on the other side, which is made if it is missing.",
         sortOptions = false)
-final class MachineCopyCommand implements Callable<Integer> {
+final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     private static final Pattern REMOTE = Pattern.compile("([0-9a-f]{1,64}):(.*)");
 
     @Mixin

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
         name = "exec",
         description = "Run a command on a machine, with this one's input and output. The exit code is the command's.",
         sortOptions = false)
-final class MachineExecCommand implements Callable<Integer> {
+final class MachineExecCommand implements Callable<Integer>, TidyEnd.Wanted {
     private final Terminal terminal;
 
     @Spec

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 
 /** The images that machines start from. */
 @Command(name = "image", description = "List the images that machines start from.", sortOptions = false)
-final class MachineImageCommand implements Callable<Integer> {
+final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
     private static final String SMALL = "small";
 
     private final Terminal terminal;

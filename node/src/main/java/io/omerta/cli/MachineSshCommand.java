@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 /** Opens a shell on a machine. */
 @Command(name = "ssh", description = "Open a shell on a machine.", sortOptions = false)
-final class MachineSshCommand implements Callable<Integer> {
+final class MachineSshCommand implements Callable<Integer>, TidyEnd.Wanted {
     private final Terminal terminal;
 
     @Mixin

@@ -62,7 +62,7 @@ final class McpCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         long limit;
         try {
             limit = Amount.micros(spend);

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "backup",
         description = "Copy a node, running or not, into one file. Who has the file has the node's keys.",
         sortOptions = false)
-final class NodeBackupCommand implements Callable<Integer> {
+final class NodeBackupCommand implements Callable<Integer>, TidyEnd.Wanted {
     private final Terminal terminal;
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The file to make.")

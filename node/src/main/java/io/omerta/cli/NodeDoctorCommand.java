@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         name = "doctor",
         description = "Check a node, running or not, and what it needs; ends with 3 if it could not start.",
         sortOptions = false)
-final class NodeDoctorCommand implements Callable<Integer> {
+final class NodeDoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
     private final Terminal terminal;
 
     @Mixin

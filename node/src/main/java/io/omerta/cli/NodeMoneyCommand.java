@@ -18,8 +18,10 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Gives a network money that was founded without, or carries its balances over from version 1. */
 @Command(
@@ -30,6 +32,9 @@ import picocli.CommandLine.Parameters;
         sortOptions = false)
 final class NodeMoneyCommand implements Callable<Integer> {
     private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
 
     @Parameters(paramLabel = "PEER=AMOUNT|INVITE", arity = "0..*", description = "Who has how much, or one invite.")
     private List<String> given = new ArrayList<>();
@@ -62,6 +67,12 @@ final class NodeMoneyCommand implements Callable<Integer> {
     public Integer call() {
         if (carriesOver != given.isEmpty()) {
             throw new InvalidInputException("give either PEER=AMOUNT, or an invite, or --carry-over");
+        }
+        for (String option : List.of("--hours", "--without-absent", "--without-open")) {
+            if (!carriesOver && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new InvalidInputException(
+                        option + " is about the list that --carry-over makes; leave it out here");
+            }
         }
         if (carriesOver) {
             list();

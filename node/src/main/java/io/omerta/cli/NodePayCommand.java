@@ -52,8 +52,18 @@ final class NodePayCommand implements Callable<Integer> {
     public Integer call() throws JsonProcessingException, InterruptedException {
         JsonNode payment = ask(command("pay").put("peer", peer).put("amount", amount));
         String session = payment.path("session").asText();
-        payment = after(payment, "signing", signingNanos);
-        payment = after(payment, "signed", PATIENCE_NANOS);
+        String doNotRepeat = "so do not pay again; \"omerta node tx " + session + "\" shows how far it is";
+        EndHook ended = EndHook.add(() -> terminal.err().println("the node goes on with this payment, " + doNotRepeat));
+        try {
+            payment = after(after(payment, "signing", signingNanos), "signed", PATIENCE_NANOS);
+        } catch (InvalidInputException e) {
+            terminal.err()
+                    .println("the node does not answer any more; it may finish this payment when it runs again, "
+                            + doNotRepeat);
+            return CliExit.INCONCLUSIVE.code();
+        } finally {
+            ended.remove();
+        }
         boolean isSigning = payment.path("state").asText().equals("signing");
         if (payment.path("state").asText().equals("failed")) {
             throw new InvalidInputException(
@@ -65,9 +75,8 @@ final class NodePayCommand implements Callable<Integer> {
             terminal.out().println("paid: " + peer + " can spend it in an hour");
         } else if (isSigning) {
             terminal.out()
-                    .println(
-                            "not paid yet: this node's witnesses have not signed. It goes on asking them, so do not pay"
-                                    + " again; \"omerta node tx " + session + "\" shows how far it is");
+                    .println("not paid yet: this node's witnesses have not signed. It goes on asking them, "
+                            + doNotRepeat);
         } else {
             terminal.out()
                     .println("signed: " + peer

@@ -66,6 +66,7 @@ public final class Omerta implements Callable<Integer> {
 
     static int run(Terminal terminal, CommandLine commandLine, String... arguments) {
         Failures failures = new Failures(terminal);
+        commandLine.setExecutionStrategy(new TidyEnd(commandLine.getExecutionStrategy(), terminal));
         commandLine.setParameterExceptionHandler(failures::usage);
         commandLine.setExecutionExceptionHandler((failure, command, parsed) -> failures.execution(failure, arguments));
         try {

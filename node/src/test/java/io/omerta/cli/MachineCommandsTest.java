@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -94,6 +95,41 @@ class MachineCommandsTest {
             assertArrayEquals(new byte[] {1}, machines.read(id, "/root/notes/one", 1));
             machines.write(id, "/root/notes/two", new byte[] {2});
             assertArrayEquals(new byte[] {2}, machines.read(id, "~/notes/two", 1));
+        }
+    }
+
+    @Test
+    void aCopyThatIsEndedFromOutsideStopsAndLeavesNothing(@TempDir Path here) throws Exception {
+        try (RentedMachines machines = new RentedMachines(consumer.machineSocket())) {
+            assertEquals(
+                    0,
+                    machines.run(id, "truncate -s 4G /tmp/large", new byte[0], 0)
+                            .exitCode());
+        }
+        List<String> words = new ArrayList<>(ThisProgram.words(Omerta.class.getName()));
+        words.addAll(List.of("machine", "copy", id + ":/tmp/large", here.toString(), "--data", "" + consumer.root()));
+        Process copy = new ProcessBuilder(words).start();
+        try {
+            while (below(here).stream().noneMatch(file -> file.endsWith("large"))) {
+                assertFalse(copy.waitFor(50, TimeUnit.MILLISECONDS));
+            }
+            List<ProcessHandle> helpers = copy.children().toList();
+
+            copy.toHandle().destroy();
+
+            assertEquals(143, copy.waitFor());
+            assertEquals(
+                    List.of(false, false),
+                    helpers.stream().map(ProcessHandle::isAlive).toList());
+            assertEquals(List.of(here), below(here));
+        } finally {
+            copy.destroyForcibly();
+        }
+    }
+
+    private static List<Path> below(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.toList();
         }
     }
 

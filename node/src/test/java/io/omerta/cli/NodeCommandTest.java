@@ -291,6 +291,12 @@ class NodeCommandTest {
     }
 
     @Test
+    void moneyThatIsNamedDoesNotWaitForSomeHours() throws IOException {
+        assertEquals(3, node("money", made("node"), "a".repeat(64) + "=5", "--hours", "2"));
+        assertTrue(transcript.err().contains("--hours is about the list"), transcript.err());
+    }
+
+    @Test
     void nothingIsSealedWithAnEmptyPassphrase() throws IOException {
         String empty =
                 Files.writeString(temporary.resolve("passphrase"), "\nsecret\n").toString();

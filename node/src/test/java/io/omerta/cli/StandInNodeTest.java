@@ -153,6 +153,18 @@ class StandInNodeTest {
     }
 
     @Test
+    void aPaymentWhoseNodeFallsSilentIsNotCalledRefused() throws IOException {
+        JsonNode signing = JSON.createObjectNode().put("session", "ab").put("state", "signing");
+        try (AdminSocket unused = AdminSocket.open(folder.socket(), request -> {
+            Files.delete(folder.socket());
+            return signing;
+        })) {
+            assertEquals(2, run("node", "pay", "anna", "5"));
+            assertTrue(transcript.err().contains("do not pay again"), transcript.err());
+        }
+    }
+
+    @Test
     void aPaymentThatNoWitnessHasSignedIsNotCalledSigned() throws IOException {
         JsonNode signing = JSON.createObjectNode().put("session", "ab").put("state", "signing");
         transcript = Transcript.ofFiles();

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -148,7 +149,8 @@ public final class ImageStore {
         Path draft = Files.createTempFile(parts, "part", ".draft");
         try {
             MessageDigest digest = sha256();
-            try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+            try (InputStream in = new DigestInputStream(
+                    Channels.newInputStream(FileChannel.open(file)), digest)) { // can be interrupted
                 Files.copy(in, draft, StandardCopyOption.REPLACE_EXISTING);
             }
             Image.Part part = new Image.Part(role, Hash.of(digest.digest()), Files.size(draft));

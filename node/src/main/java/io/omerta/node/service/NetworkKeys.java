@@ -44,10 +44,11 @@ final class NetworkKeys {
      * @throws NodeRefusedException if the last change has not been finished, or the files cannot be written
      */
     void change(NetworkKey next) {
-        if (read(file).networkId().equals(next.networkId())) {
+        NetworkKey present = read(file);
+        if (present.networkId().equals(next.networkId())) {
             throw new NodeRefusedException("this is the network's key already");
         }
-        if (areChanging()) {
+        if (areChanging() && !read(former).networkId().equals(present.networkId())) { // else a change was cut off
             throw new NodeRefusedException(
                     "the last change of the key is not finished: \"omerta node rekey done\" forgets the former one");
         }
@@ -55,7 +56,9 @@ final class NetworkKeys {
         try {
             Files.deleteIfExists(written);
             KeyFile.create(written, KeyFile.Kind.NETWORK, next.secret(), null, new SecureRandom());
-            Files.copy(file, former, StandardCopyOption.COPY_ATTRIBUTES);
+            if (!areChanging()) {
+                KeyFile.create(former, KeyFile.Kind.NETWORK, present.secret(), null, new SecureRandom());
+            }
             Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new NodeRefusedException(file + ": cannot be written: " + FileTrouble.reason(e), e);

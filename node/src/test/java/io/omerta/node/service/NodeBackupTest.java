@@ -139,6 +139,20 @@ class NodeBackupTest {
     }
 
     @Test
+    void aChangeOfTheKeyThatWasCutOffCanBeMadeAgain() throws Exception {
+        NodeFolder node = made("node");
+        NetworkKey next = new NetworkKey("k".repeat(NetworkKey.BYTES).getBytes(StandardCharsets.UTF_8));
+        String before = node.network().networkId();
+        Files.copy(node.networkKey(), node.root().resolve("network.key.former"), StandardCopyOption.COPY_ATTRIBUTES);
+
+        node.networkKeys().change(next);
+
+        assertEquals(
+                List.of(next.networkId(), before),
+                node.networkKeys().all().stream().map(NetworkKey::networkId).toList());
+    }
+
+    @Test
     void anInviteToAnotherNetworkIsRefusedAndLeavesNothing() throws Exception {
         Path backup = temporary.resolve("backup");
         NodeBackup.write(made("node"), backup, null, null);
