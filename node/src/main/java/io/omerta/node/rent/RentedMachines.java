@@ -10,10 +10,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rents machines and uses them, for programs: what {@code omerta machine} does, in Java. Speaks with the running node of this
@@ -21,7 +22,7 @@ import java.util.function.Consumer;
  */
 public final class RentedMachines implements AutoCloseable {
     private final Path socket;
-    private final Map<String, MachineShell> shells = new HashMap<>();
+    private final Map<String, Line> lines = new ConcurrentHashMap<>();
 
     /** @param socket of the node: {@code NodeFolder.machineSocket()} */
     public RentedMachines(Path socket) {
@@ -133,13 +134,29 @@ public final class RentedMachines implements AutoCloseable {
         }
     }
 
-    private synchronized MachineShell shell(String id) throws IOException {
-        MachineShell shell = shells.get(id);
-        if (shell == null || !shell.isOpen()) {
-            shell = MachineShell.open(socket, id);
-            shells.put(id, shell);
+    /** The connection to one machine: while it is being made, only those wait who need it. */
+    private final class Line {
+        private volatile @Nullable MachineShell shell;
+
+        synchronized MachineShell shell(String id) throws IOException {
+            MachineShell open = shell;
+            if (open == null || !open.isOpen()) {
+                open = MachineShell.open(socket, id);
+                shell = open;
+            }
+            return open;
         }
-        return shell;
+
+        void close() {
+            MachineShell open = shell;
+            if (open != null) {
+                open.close();
+            }
+        }
+    }
+
+    private MachineShell shell(String id) throws IOException {
+        return lines.computeIfAbsent(id, unknown -> new Line()).shell(id);
     }
 
     /**
@@ -215,19 +232,17 @@ public final class RentedMachines implements AutoCloseable {
 
     /** Gives a machine back. */
     public void release(String id) throws IOException {
-        synchronized (this) {
-            MachineShell shell = shells.remove(id);
-            if (shell != null) {
-                shell.close();
-            }
+        Line line = lines.remove(id);
+        if (line != null) {
+            line.close();
         }
         JsonNode unused = DeskClient.ask(socket, DeskClient.command("release").put("id", id));
     }
 
     /** Ends the connections; the machines stay rented. */
     @Override
-    public synchronized void close() {
-        shells.values().forEach(MachineShell::close);
-        shells.clear();
+    public void close() {
+        lines.values().forEach(Line::close);
+        lines.clear();
     }
 }
