@@ -1,14 +1,10 @@
 package io.omerta.cli;
 
-import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.security.SecureRandom;
@@ -18,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -69,13 +63,13 @@ final class NodeInitCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
-        PeerId made =
-                create(terminal, node.folder(), new NetworkKey(network), node.newPassphrase(), List.of(), self -> {
-                    if (own > 0) {
-                        accounts.putIfAbsent(self, own);
-                    }
-                    return NetworkTerms.founded(accounts);
-                });
+        PeerId made = node.folder().make(new NetworkKey(network), node.newPassphrase(), List.of(), self -> {
+            if (own > 0) {
+                accounts.putIfAbsent(self, own);
+            }
+            return NetworkTerms.founded(accounts);
+        });
+        tell(terminal, node.folder(), made);
         long all = accounts.values().stream().mapToLong(Long::longValue).sum();
         terminal.out()
                 .println(
@@ -108,27 +102,11 @@ final class NodeInitCommand implements Callable<Integer> {
         }
     }
 
-    /**
-     * Makes a node of a network and says who it is.
-     *
-     * @param members whom it asks first
-     */
-    static PeerId create(
-            Terminal terminal,
-            NodeFolder folder,
-            NetworkKey network,
-            char @Nullable [] passphrase,
-            List<BootstrapPeer> members,
-            Function<PeerId, NetworkTerms> terms) {
-        Signer signer = folder.create(network, passphrase, new SecureRandom());
-        if (!members.isEmpty()) {
-            folder.introduce(members);
-        }
-        folder.found(Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()), terms.apply(signer.peerId()));
-        terminal.out().println("peer: " + signer.peerId().toHex());
-        terminal.out().println("short id: " + ShortPeerId.of(signer.peerId()).hex());
-        terminal.out().println("network: " + network.networkId());
+    /** Says who a new node is. */
+    static void tell(Terminal terminal, NodeFolder folder, PeerId made) {
+        terminal.out().println("peer: " + made.toHex());
+        terminal.out().println("short id: " + ShortPeerId.of(made).hex());
+        terminal.out().println("network: " + folder.network().networkId());
         terminal.out().println("configuration: " + folder.config());
-        return signer.peerId();
     }
 }

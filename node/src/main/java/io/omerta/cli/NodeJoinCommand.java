@@ -4,6 +4,7 @@ import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.service.AgreedTerms;
+import io.omerta.protocol.wire.PeerId;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -32,8 +33,8 @@ final class NodeJoinCommand implements Callable<Integer> {
     public Integer call() {
         Invite read = InviteLink.parse(invite, Instant.now());
         NetworkTerms terms = AgreedTerms.of(read);
-        NodeInitCommand.create(
-                terminal, node.folder(), read.key(), node.newPassphrase(), read.bootstrap(), self -> terms);
+        PeerId made = node.folder().make(read.key(), node.newPassphrase(), read.bootstrap(), self -> terms);
+        NodeInitCommand.tell(terminal, node.folder(), made);
         return CliExit.HELD.code();
     }
 }

@@ -1,9 +1,13 @@
 package io.omerta.node.service;
 
 import io.omerta.node.file.FileTrouble;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,12 +16,50 @@ import java.util.stream.Stream;
 final class NewFolder {
     private static final List<String> IDENTITY = List.of("identity.key", "machine.key");
 
+    private static final String LOCK = ".making.lock";
+
     private final Path root;
     private final FolderOrigin origin;
 
     NewFolder(Path root, FolderOrigin origin) {
         this.root = root;
         this.origin = origin;
+    }
+
+    /** Something that makes a node; it gives who that is. */
+    interface Making<E extends Exception> {
+        PeerId make() throws E;
+    }
+
+    /**
+     * Keeps other commands out meanwhile, which would take the folder for that of one that was cut off.
+     *
+     * @throws NodeRefusedException if one is at work there, or the folder cannot be made
+     */
+    <E extends Exception> PeerId alone(Making<E> making) throws E {
+        Path file = root.resolve(LOCK);
+        try {
+            Files.createDirectories(root);
+            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                if (channel.tryLock() == null) {
+                    throw new OverlappingFileLockException();
+                }
+                try {
+                    return making.make();
+                } finally {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } catch (OverlappingFileLockException e) {
+            throw new NodeRefusedException(root + ": another command is making a node here; let it end", e);
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    private NodeRefusedException unusable(IOException e) {
+        return new NodeRefusedException(
+                root + ": the folder cannot be made or is another's: " + FileTrouble.reason(e), e);
     }
 
     /**
@@ -46,7 +88,9 @@ final class NewFolder {
 
     private List<String> names() throws IOException {
         try (Stream<Path> content = Files.list(root)) {
-            return content.map(file -> file.getFileName().toString()).toList();
+            return content.map(file -> file.getFileName().toString())
+                    .filter(name -> !name.equals(LOCK))
+                    .toList();
         }
     }
 
@@ -66,8 +110,7 @@ final class NewFolder {
             }
             Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {
-            throw new NodeRefusedException(
-                    root + ": the folder cannot be made or is another's: " + FileTrouble.reason(e), e);
+            throw unusable(e);
         }
     }
 

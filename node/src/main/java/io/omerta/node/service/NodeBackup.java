@@ -16,6 +16,7 @@ import io.omerta.node.store.FileJournal;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.udp.UdpSettings;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -116,11 +117,7 @@ public final class NodeBackup {
             char @Nullable [] passphrase,
             char @Nullable [] seal)
             throws InterruptedException {
-        boolean wasCutOff = to.origin().isRestoring();
-        if (Files.exists(to.chain()) && !wasCutOff) {
-            throw new NodeRefusedException(to.root() + ": there is a node already"
-                    + (to.isInUse() ? ", and it runs" : "") + "; it stays as it is. Restore to another folder");
-        }
+        requireNoNode(to);
         try {
             Map<String, byte[]> content = Files.isDirectory(from) ? keys(from) : SealedBundle.read(from, seal);
             for (String name : KEYS) {
@@ -133,31 +130,52 @@ public final class NodeBackup {
                         from + ": there are no terms in it, without which a node knows of nobody's"
                                 + " money; give --invite with an invite of a member, or copy the file \"terms\" of one there");
             }
-            if (wasCutOff) {
-                to.fresh().clear(List.of());
-            }
-            to.fresh().makeEmpty();
-            boolean whole = false;
-            try {
-                to.origin().beginRestoring();
-                write(content, to);
-                if (invite != null) {
-                    follow(invite, to);
-                }
-                introduce(ask, to);
-                if (!content.containsKey("chain")) {
-                    fetch(to, passphrase);
-                }
-                to.identity(passphrase, new SecureRandom()); // what cannot be opened is no node
-                to.origin().doubt();
-                whole = true;
-            } finally {
-                if (!whole) {
-                    to.fresh().clear(List.of());
-                }
-            }
+            PeerId unused = to.fresh().alone(() -> fill(to, content, ask, invite, passphrase));
         } catch (IOException e) {
             throw new NodeRefusedException(FileTrouble.describe(e), e);
+        }
+    }
+
+    private static void requireNoNode(NodeFolder to) {
+        if (Files.exists(to.chain()) && !to.origin().isRestoring()) {
+            throw new NodeRefusedException(to.root() + ": there is a node already"
+                    + (to.isInUse() ? ", and it runs" : "") + "; it stays as it is. Restore to another folder");
+        }
+    }
+
+    private static PeerId fill(
+            NodeFolder to,
+            Map<String, byte[]> content,
+            List<BootstrapPeer> ask,
+            @Nullable Invite invite,
+            char @Nullable [] passphrase)
+            throws InterruptedException {
+        if (to.origin().isRestoring()) {
+            to.fresh().clear(List.of());
+        }
+        to.fresh().makeEmpty();
+        boolean whole = false;
+        try {
+            to.origin().beginRestoring();
+            write(content, to);
+            if (invite != null) {
+                follow(invite, to);
+            }
+            introduce(ask, to);
+            if (!content.containsKey("chain")) {
+                fetch(to, passphrase);
+            }
+            PeerId restored =
+                    to.identity(passphrase, new SecureRandom()).signer().peerId(); // what cannot be opened is no node
+            to.origin().doubt();
+            whole = true;
+            return restored;
+        } catch (IOException e) {
+            throw new NodeRefusedException(FileTrouble.describe(e), e);
+        } finally {
+            if (!whole) {
+                to.fresh().clear(List.of());
+            }
         }
     }
 

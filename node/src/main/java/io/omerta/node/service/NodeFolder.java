@@ -34,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -185,6 +186,29 @@ public record NodeFolder(Path root) {
         origin().beginMaking();
         IdentityFolder.create(root, identity, passphrase, random);
         return join(network, passphrase, random);
+    }
+
+    /**
+     * Makes a whole node, with a chain of its own, while no other command can.
+     *
+     * @param members whom it asks first
+     * @param terms of the network, by who the node is
+     * @throws NodeRefusedException as above
+     */
+    public PeerId make(
+            NetworkKey network,
+            char @Nullable [] passphrase,
+            List<BootstrapPeer> members,
+            Function<PeerId, NetworkTerms> terms) {
+        requireNoNode();
+        return fresh().alone(() -> {
+            Signer signer = create(network, passphrase, new SecureRandom());
+            if (!members.isEmpty()) {
+                introduce(members);
+            }
+            found(Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()), terms.apply(signer.peerId()));
+            return signer.peerId();
+        });
     }
 
     private void requireNoNode() {

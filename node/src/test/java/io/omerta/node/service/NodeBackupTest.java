@@ -12,6 +12,7 @@ import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.SessionCommand;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeBackupTest {
@@ -150,6 +152,27 @@ class NodeBackupTest {
         assertEquals(
                 List.of(next.networkId(), before),
                 node.networkKeys().all().stream().map(NetworkKey::networkId).toList());
+    }
+
+    @Test
+    void aNodeThatIsBeingMadeIsNotTakenForOneThatWasCutOff() throws Exception {
+        Path backup = temporary.resolve("backup");
+        NodeBackup.write(made("node"), backup, null, null);
+        NodeFolder folder = new NodeFolder(temporary.resolve("contested"));
+        NetworkKey network = new NetworkKey(new byte[NetworkKey.BYTES]);
+        List<Executable> others = List.of(
+                () -> folder.make(network, null, List.of(), self -> NetworkTerms.usual()),
+                () -> NodeBackup.restore(backup, folder, List.of(), null, null, null));
+
+        folder.make(network, null, List.of(), self -> {
+            for (Executable other : others) {
+                String refusal = assertThrows(NodeRefusedException.class, other).getMessage();
+                assertTrue(refusal.contains("another command is making a node"), refusal);
+            }
+            return NetworkTerms.usual();
+        });
+
+        folder.requireNode();
     }
 
     @Test
