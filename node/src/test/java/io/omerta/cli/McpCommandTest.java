@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,7 @@ class McpCommandTest {
 
     private static List<String> server() {
         List<String> words = new ArrayList<>(ThisProgram.words(Omerta.class.getName()));
+        words.add(1, "-XX:ActiveProcessorCount=3"); // from three on, Java's shared threads are bounded
         words.addAll(List.of("mcp", "--data", folder + "/node", "--out", folder + "/results"));
         return words;
     }
@@ -189,7 +192,7 @@ class McpCommandTest {
     }
 
     @Test
-    void aRunEndsWithTheServer() throws Exception {
+    void aRunKeepsNoOtherCallWaitingAndEndsWithTheServer() throws Exception {
         Process server = new ProcessBuilder(server())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -201,12 +204,21 @@ class McpCommandTest {
                     {"jsonrpc": "2.0", "method": "notifications/initialized"}
                     {"jsonrpc": "2.0", "id": 2, "method": "tools/call", "params": {"name": "scenario_run", "arguments": {"text": %s}}}
                     """
-                                    .formatted(new TextNode(SmallScenario.LONG)))
+                                    .formatted(new TextNode(SmallScenario.LONG.formatted("1 h"))))
                     .flush();
             for (long until = System.nanoTime() + PATIENCE.toNanos(); run.isEmpty(); Thread.sleep(200)) {
                 assertTrue(server.isAlive() && System.nanoTime() - until < 0, "no run has begun");
                 run = server.children().findFirst();
             }
+            asking.append(
+                            """
+                    {"jsonrpc": "2.0", "id": 3, "method": "tools/call", "params": {"name": "scenario_explain"}}
+                    """)
+                    .flush();
+            Stream<String> answers = server.inputReader(StandardCharsets.UTF_8).lines();
+            String next = assertTimeoutPreemptively(
+                    PATIENCE, () -> answers.skip(1).findFirst().orElseThrow());
+            assertTrue(next.contains("\"id\":3") && next.contains("schema_version"), next);
         }
         try {
             assertFalse(run.get().onExit().get(1, TimeUnit.MINUTES).isAlive());

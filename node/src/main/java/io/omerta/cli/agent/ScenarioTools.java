@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -35,11 +36,16 @@ public final class ScenarioTools {
     private static final int QUICK_SECONDS = 60;
     private static final int MINUTES_MAX = 240;
 
+    /** Of runs, and of the quick commands: each is a process, which may take all processors and much memory. */
+    static final int AT_ONCE_MAX = 4;
+
     /** Below the results: the scenarios that were given as text. */
     private static final String WRITTEN = "scenarios-of-agents";
 
     private final Program program;
     private final Path results;
+    private final Semaphore quickTurns = new Semaphore(AT_ONCE_MAX, true);
+    private final Semaphore runTurns = new Semaphore(AT_ONCE_MAX, true);
 
     /** @param results folder that runs are written to */
     public ScenarioTools(Program program, Path results) {
@@ -156,8 +162,22 @@ public final class ScenarioTools {
         return words;
     }
 
+    /** The wait for its turn does not count as its time. */
+    private Output inTurn(Semaphore turns, List<String> words, long seconds, Consumer<String> say)
+            throws IOException, InterruptedException {
+        if (!turns.tryAcquire()) {
+            say.accept("waiting for one of " + AT_ONCE_MAX + " other calls to end");
+            turns.acquire();
+        }
+        try {
+            return program.run(words, seconds, say);
+        } finally {
+            turns.release();
+        }
+    }
+
     private String quick(List<String> words, Consumer<String> say) throws IOException, InterruptedException {
-        Output output = program.run(words, QUICK_SECONDS, say);
+        Output output = inTurn(quickTurns, words, QUICK_SECONDS, say);
         if (output.exitCode() != 0) {
             throw new ToolException(cut(output.notes() + output.results()).strip());
         }
@@ -169,7 +189,7 @@ public final class ScenarioTools {
         List<String> words = command("run", file, arguments);
         words.add(1, "--out=" + results);
         long minutes = arguments.number("minutes", 10);
-        Output output = program.run(words, minutes * 60, say);
+        Output output = inTurn(runTurns, words, minutes * 60, say);
         String late = output.tookTooLong()
                 ? "ended after " + minutes + " min; give it more minutes, or fewer nodes or replications\n"
                 : "";

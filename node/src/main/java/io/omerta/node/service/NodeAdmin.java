@@ -195,7 +195,7 @@ final class NodeAdmin implements AdminSocket.Handler {
     }
 
     /** @param key nothing for a new key, an invite that holds it, or "done" to forget the former one */
-    private ObjectNode rekey(String key) {
+    private synchronized ObjectNode rekey(String key) {
         NetworkKeys keys = node.folder().networkKeys();
         if (key.equals("done")) {
             keys.forget();

@@ -5,19 +5,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ScenarioToolsTest {
+    private static final ToolArguments SMALL = new ToolArguments(Map.of("file", "small.yaml"));
+
+    private static AgentTool.Action action(ScenarioTools tools, String name) {
+        return tools.tools().stream()
+                .filter(tool -> tool.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .action();
+    }
+
     /** What an agent is told of a run that has said this. */
     private static String told(String results, String notes, boolean tookTooLong) throws Exception {
         ScenarioTools.Output output = new ScenarioTools.Output(0, results, notes, tookTooLong);
-        return new ScenarioTools((words, seconds, say) -> output, Path.of("out"))
-                .tools().stream()
-                        .filter(tool -> tool.name().equals("scenario_run"))
-                        .findFirst()
-                        .orElseThrow()
-                        .action()
-                        .run(new ToolArguments(Map.of("file", "small.yaml")), line -> {});
+        return action(new ScenarioTools((words, seconds, say) -> output, Path.of("out")), "scenario_run")
+                .run(SMALL, line -> {});
     }
 
     @Test
@@ -25,6 +34,34 @@ class ScenarioToolsTest {
         assertEquals(
                 "Warning: a change is lost\nsmall: held\n",
                 told("small: held\n", "1 of 2 replications\nWarning: a change is lost\n", false));
+    }
+
+    @Test
+    @Timeout(60)
+    void oneRunTooManyWaitsForItsTurnAndQuickCallsDoNot() throws Exception {
+        Semaphore begun = new Semaphore(0);
+        Semaphore told = new Semaphore(0);
+        Semaphore ends = new Semaphore(0);
+        ScenarioTools tools = new ScenarioTools(
+                (words, seconds, say) -> {
+                    if (words.get(0).equals("run")) {
+                        begun.release();
+                        ends.acquire();
+                    }
+                    return new ScenarioTools.Output(0, "done", "", false);
+                },
+                Path.of("out"));
+        Callable<String> run = () -> action(tools, "scenario_run").run(SMALL, line -> told.release());
+        for (int call = 0; call <= ScenarioTools.AT_ONCE_MAX; call++) {
+            new Thread(new FutureTask<>(run)).start();
+        }
+        begun.acquire(ScenarioTools.AT_ONCE_MAX);
+        told.acquire();
+
+        assertEquals("done", action(tools, "scenario_validate").run(SMALL, line -> {}));
+        assertEquals(0, begun.availablePermits());
+        ends.release(ScenarioTools.AT_ONCE_MAX + 1);
+        begun.acquire();
     }
 
     @Test
