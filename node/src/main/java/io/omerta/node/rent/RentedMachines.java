@@ -8,8 +8,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,12 +65,26 @@ public final class RentedMachines implements AutoCloseable {
      * @return its id
      */
     public String rent(Wish wish, Consumer<String> say) throws IOException {
+        List<String> locked = new ArrayList<>();
         try (DeskClient client = DeskClient.open(socket)) {
-            JsonNode machine = client.borrow(request(wish), say);
+            JsonNode machine = client.borrow(request(wish), line -> {
+                RentingSteps.locked(line).ifPresent(locked::add);
+                say.accept(line);
+            });
             try (DeskClient keeper = DeskClient.open(socket)) {
                 JsonNode unused = keeper.keep(machine);
             }
             return machine.path("id").asText();
+        } catch (ClosedByInterruptException e) {
+            boolean unused = Thread.interrupted();
+            try {
+                for (String id : locked) {
+                    release(id); // the node may have kept it just now
+                }
+            } finally {
+                Thread.currentThread().interrupt();
+            }
+            throw e;
         }
     }
 

@@ -31,6 +31,17 @@ class SpendingTest {
     }
 
     @Test
+    void aCancelledCallStillWritesDownWhatCameOfIt() throws IOException {
+        Thread.currentThread().interrupt();
+        try {
+            assertEquals(Credits.MICROS, spending.reserve("a", HOUR_SECONDS, Credits.MICROS));
+            assertEquals(9 * Credits.MICROS, spending.leftMicros());
+        } finally {
+            boolean unused = Thread.interrupted();
+        }
+    }
+
+    @Test
     void whatAMachineMayCostIsLeftOverByTheOthers() throws IOException {
         assertEquals(3 * Credits.MICROS, spending.reserve("a", 2 * HOUR_SECONDS, 3 * Credits.MICROS));
         assertEquals(4 * Credits.MICROS, spending.leftMicros());

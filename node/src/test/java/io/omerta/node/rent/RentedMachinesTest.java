@@ -2,10 +2,16 @@ package io.omerta.node.rent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.machine.MachineSize;
 import io.omerta.node.ops.AdminSocket;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
@@ -13,6 +19,35 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class RentedMachinesTest {
+    @Test
+    @Timeout(60)
+    void aMachineIsGivenBackIfItsThreadIsInterruptedWhileItIsBeingKept(@TempDir Path folder) throws Exception {
+        Thread renter = Thread.currentThread();
+        Path socket = folder.resolve("desk");
+        List<String> released = new CopyOnWriteArrayList<>();
+        MachineDesk.Handler node = (request, client) -> {
+            switch (request.path("command").asText()) {
+                case "request" -> client.line("locked; the machine abc boots");
+                case "keep" -> {
+                    renter.interrupt();
+                    client.channel().read(ByteBuffer.allocate(1)); // until it has left
+                }
+                default -> released.add(request.path("id").asText());
+            }
+            return new JsonMapper().createObjectNode().put("id", "abc").put("lent", true);
+        };
+        Wish wish = new Wish(List.of(), "small", new MachineSize(1, 256 << 20), 60, 1, List.of(), "");
+        try (MachineDesk desk = MachineDesk.open(socket);
+                RentedMachines machines = new RentedMachines(socket)) {
+            desk.serves(node);
+
+            assertThrows(ClosedByInterruptException.class, () -> machines.rent(wish, line -> {}));
+
+            assertTrue(Thread.interrupted());
+            assertEquals(List.of("abc"), released);
+        }
+    }
+
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aMachineThatDoesNotAnswerKeepsNobodyFromOthersOrFromReleasingIt(@TempDir Path folder) throws Exception {
