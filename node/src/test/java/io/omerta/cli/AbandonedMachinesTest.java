@@ -1,16 +1,12 @@
 package io.omerta.cli;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.cluster.ThisProgram;
 import io.omerta.node.devnet.Devnet;
-import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.RentingSteps;
 import io.omerta.node.service.NodeFolder;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,8 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Nobody pays for a machine whose command has gone. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AbandonedMachinesTest {
-    private static final int PATIENCE_TENTHS = 1_200;
-
     private Devnet devnet;
     private NodeFolder consumer;
 
@@ -62,26 +56,12 @@ class AbandonedMachinesTest {
             program.destroyForcibly();
         }
 
-        awaitEnd(said.stream()
-                .map(RentingSteps::locked)
-                .flatMap(Optional::stream)
-                .findFirst()
-                .orElseThrow());
-    }
-
-    private void awaitEnd(String id) throws IOException, InterruptedException {
-        for (int waited = 0; !state(id).equals("over"); waited++) {
-            assertTrue(waited < PATIENCE_TENTHS, "the machine is still " + state(id));
-            Thread.sleep(100);
-        }
-    }
-
-    private String state(String id) throws IOException {
-        for (JsonNode machine : DeskClient.rented(consumer.machineSocket())) {
-            if (machine.path("id").asText().equals(id)) {
-                return machine.path("state").asText();
-            }
-        }
-        throw new AssertionError("there is no machine " + id);
+        RentingDevnet.awaitEnd(
+                consumer,
+                said.stream()
+                        .map(RentingSteps::locked)
+                        .flatMap(Optional::stream)
+                        .findFirst()
+                        .orElseThrow());
     }
 }

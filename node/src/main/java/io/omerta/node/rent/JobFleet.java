@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The rented machines of one job, which share a private network. */
 final class JobFleet implements Fleet {
@@ -89,10 +88,11 @@ final class JobFleet implements Fleet {
 
     private final class JobMachine implements Machine {
         private final Rented rented;
-        private volatile @Nullable MachineShell shell;
+        private final MachineLine connection;
 
         JobMachine(Rented rented) {
             this.rented = rented;
+            this.connection = new MachineLine(socket, rented.session().toHex());
         }
 
         @Override
@@ -105,20 +105,13 @@ final class JobFleet implements Fleet {
             return rented.provider();
         }
 
-        private synchronized MachineShell shell() throws IOException {
-            MachineShell open = shell;
-            if (open == null || !open.isOpen()) {
-                open = MachineShell.open(socket, rented.session().toHex());
-                shell = open;
-            }
-            return open;
-        }
-
         @Override
         public int run(String line, Reader reader) throws IOException {
             try {
                 // As input: the SSH server of the small image takes commands of 9,000 bytes at most.
-                return shell().run(
+                return connection
+                        .shell()
+                        .run(
                                 "sh",
                                 new ByteArrayInputStream((line + "\n").getBytes(StandardCharsets.UTF_8)),
                                 OutputStream.nullOutputStream(),
@@ -128,13 +121,9 @@ final class JobFleet implements Fleet {
             }
         }
 
-        /** Does not wait for a login, which takes long where the machine is silent. */
         @Override
         public void interrupt() {
-            MachineShell open = shell;
-            if (open != null) {
-                open.close();
-            }
+            connection.hangUp();
         }
 
         @Override

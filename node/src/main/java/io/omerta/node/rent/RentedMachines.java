@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rents machines and uses them, for programs: what {@code omerta machine} does, in Java. Speaks with the running node of this
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RentedMachines implements AutoCloseable {
     private final Path socket;
-    private final Map<String, Line> lines = new ConcurrentHashMap<>();
+    private final Map<String, MachineLine> lines = new ConcurrentHashMap<>();
 
     /** @param socket of the node: {@code NodeFolder.machineSocket()} */
     public RentedMachines(Path socket) {
@@ -150,29 +149,8 @@ public final class RentedMachines implements AutoCloseable {
         }
     }
 
-    /** The connection to one machine: while it is being made, only those wait who need it. */
-    private final class Line {
-        private volatile @Nullable MachineShell shell;
-
-        synchronized MachineShell shell(String id) throws IOException {
-            MachineShell open = shell;
-            if (open == null || !open.isOpen()) {
-                open = MachineShell.open(socket, id);
-                shell = open;
-            }
-            return open;
-        }
-
-        void close() {
-            MachineShell open = shell;
-            if (open != null) {
-                open.close();
-            }
-        }
-    }
-
     private MachineShell shell(String id) throws IOException {
-        return lines.computeIfAbsent(id, unknown -> new Line()).shell(id);
+        return lines.computeIfAbsent(id, unknown -> new MachineLine(socket, id)).shell();
     }
 
     /**
@@ -248,9 +226,9 @@ public final class RentedMachines implements AutoCloseable {
 
     /** Gives a machine back. */
     public void release(String id) throws IOException {
-        Line line = lines.remove(id);
+        MachineLine line = lines.remove(id);
         if (line != null) {
-            line.close();
+            line.hangUp();
         }
         JsonNode unused = DeskClient.ask(socket, DeskClient.command("release").put("id", id));
     }
@@ -258,7 +236,7 @@ public final class RentedMachines implements AutoCloseable {
     /** Ends the connections; the machines stay rented. */
     @Override
     public void close() {
-        lines.values().forEach(Line::close);
+        lines.values().forEach(MachineLine::hangUp);
         lines.clear();
     }
 }

@@ -58,11 +58,7 @@ class AgentMachinesTest {
     }
 
     private JsonNode call(String name, Map<String, Object> arguments, Consumer<String> say) throws Exception {
-        AgentTool tool = tools.tools().stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElseThrow();
-        return new JsonMapper().readTree(tool.action().run(new ToolArguments(arguments), say));
+        return new JsonMapper().readTree(Tools.action(tools.tools(), name).run(new ToolArguments(arguments), say));
     }
 
     private String left() {
@@ -131,17 +127,6 @@ class AgentMachinesTest {
 
         long left = Amount.micros(left());
         assertTrue(left > Amount.micros("8.9") && left < Amount.micros("9"), "" + left);
-        while (!state(locked.get(0)).equals("over")) {
-            Thread.sleep(200);
-        }
-    }
-
-    private String state(String machine) throws IOException {
-        for (JsonNode each : machines.list()) {
-            if (each.path("id").asText().equals(machine)) {
-                return each.path("state").asText();
-            }
-        }
-        throw new AssertionError("no machine " + machine);
+        RentingDevnet.awaitEnd(devnet.folders().get(1), locked.get(0));
     }
 }

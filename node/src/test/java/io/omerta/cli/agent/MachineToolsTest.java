@@ -41,11 +41,7 @@ class MachineToolsTest {
     }
 
     private String call(String name, Map<String, Object> arguments) throws Exception {
-        AgentTool tool = tools.tools().stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElseThrow();
-        return tool.action().run(new ToolArguments(arguments), line -> {});
+        return Tools.action(tools.tools(), name).run(new ToolArguments(arguments), line -> {});
     }
 
     private JsonNode json(String name, Map<String, Object> arguments) throws Exception {

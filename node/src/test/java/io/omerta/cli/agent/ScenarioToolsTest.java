@@ -15,11 +15,7 @@ class ScenarioToolsTest {
     private static final ToolArguments SMALL = new ToolArguments(Map.of("file", "small.yaml"));
 
     private static AgentTool.Action action(ScenarioTools tools, String name) {
-        return tools.tools().stream()
-                .filter(tool -> tool.name().equals(name))
-                .findFirst()
-                .orElseThrow()
-                .action();
+        return Tools.action(tools.tools(), name);
     }
 
     /** What an agent is told of a run that has said this. */

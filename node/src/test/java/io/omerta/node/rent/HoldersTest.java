@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.wire.Hash;
@@ -17,7 +16,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,16 +75,7 @@ class HoldersTest {
     }
 
     private void start() throws IOException {
-        tenant = new Tenant(
-                new Tenant.Ports(
-                        PEER,
-                        new Running(),
-                        (peer, question, patience) -> new CompletableFuture<>(),
-                        List::of,
-                        tunnels,
-                        name -> List.of()),
-                new ImageStore(folder.resolve("images")),
-                folder);
+        tenant = LoneTenant.in(folder, PEER, new Running(), tunnels);
     }
 
     private boolean isEnded() {

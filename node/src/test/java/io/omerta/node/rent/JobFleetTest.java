@@ -3,7 +3,6 @@ package io.omerta.node.rent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.wire.Hash;
@@ -12,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,16 +37,7 @@ class JobFleetTest {
     }
 
     private static Tenant tenant(Path folder, Tunnels tunnels, Payment.Standing all) throws IOException {
-        return new Tenant(
-                new Tenant.Ports(
-                        PEER,
-                        new Alike(all),
-                        (peer, question, patience) -> new CompletableFuture<>(),
-                        List::of,
-                        tunnels,
-                        name -> List.of()),
-                new ImageStore(folder.resolve("images")),
-                folder);
+        return LoneTenant.in(folder, PEER, new Alike(all), tunnels);
     }
 
     @Test
