@@ -1,5 +1,30 @@
 package io.omerta.cli;
 
+import io.omerta.cli.agent.McpCommand;
+import io.omerta.cli.check.CheckCommand;
+import io.omerta.cli.devnet.DevnetCommand;
+import io.omerta.cli.doctor.DoctorCommand;
+import io.omerta.cli.hunt.HuntCommand;
+import io.omerta.cli.hunt.MinimizeCommand;
+import io.omerta.cli.machine.MachineCommand;
+import io.omerta.cli.node.NodeCommand;
+import io.omerta.cli.omt.OmtCommand;
+import io.omerta.cli.results.DiffCommand;
+import io.omerta.cli.results.ReplayCommand;
+import io.omerta.cli.results.ReportCommand;
+import io.omerta.cli.run.MergeCommand;
+import io.omerta.cli.run.RunCommand;
+import io.omerta.cli.run.SearchCommand;
+import io.omerta.cli.run.SuiteCommand;
+import io.omerta.cli.run.SweepCommand;
+import io.omerta.cli.scenario.ExplainCommand;
+import io.omerta.cli.scenario.ListCommand;
+import io.omerta.cli.scenario.NewCommand;
+import io.omerta.cli.scenario.SchemaCommand;
+import io.omerta.cli.scenario.ValidateCommand;
+import io.omerta.cli.swarm.SwarmCommand;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.cli.view.ViewCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +48,12 @@ final class Commands {
         add("run", () -> new RunCommand(terminal));
         add("suite", () -> new SuiteCommand(terminal));
         add("sweep", () -> new SweepCommand(terminal));
-        add("merge", () -> new MergeCommand(terminal));
+        add(
+                "merge",
+                () -> new MergeCommand(
+                        terminal,
+                        () -> Omerta.commandLine(terminal),
+                        (program, arguments) -> Omerta.run(terminal, program, arguments)));
         add("search", () -> new SearchCommand(terminal));
         add("hunt", () -> new HuntCommand(terminal));
         add("minimize", () -> new MinimizeCommand(terminal));

@@ -1,5 +1,7 @@
 package io.omerta.cli;
 
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;

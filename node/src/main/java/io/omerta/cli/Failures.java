@@ -1,5 +1,8 @@
 package io.omerta.cli;
 
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.service.NodeRefusedException;

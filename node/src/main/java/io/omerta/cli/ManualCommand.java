@@ -1,5 +1,7 @@
 package io.omerta.cli;
 
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.concurrent.Callable;

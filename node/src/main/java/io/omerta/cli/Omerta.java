@@ -1,5 +1,9 @@
 package io.omerta.cli;
 
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.process.TidyEnd;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
@@ -60,11 +64,12 @@ public final class Omerta implements Callable<Integer> {
     }
 
     /** Runs the command line and returns the exit code. What a command throws is told to the user. */
-    static int run(Terminal terminal, String... arguments) {
+    public static int run(Terminal terminal, String... arguments) {
         return run(terminal, commandLine(terminal, arguments), arguments);
     }
 
-    static int run(Terminal terminal, CommandLine commandLine, String... arguments) {
+    /** The same for commands that were put together by the caller. */
+    public static int run(Terminal terminal, CommandLine commandLine, String... arguments) {
         Failures failures = new Failures(terminal);
         commandLine.setExecutionStrategy(new TidyEnd(commandLine.getExecutionStrategy(), terminal));
         commandLine.setParameterExceptionHandler(failures::usage);

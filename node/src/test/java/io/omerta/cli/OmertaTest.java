@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.cli.terminal.CliExit;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;

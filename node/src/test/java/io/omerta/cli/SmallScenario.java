@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Scenario files that run in a moment. */
-final class SmallScenario {
+public final class SmallScenario {
     /** Twenty nodes tell each other three rumours, in two replications. */
-    static final String GOSSIP =
+    public static final String GOSSIP =
             """
             schema_version: 1
             name: small
@@ -25,7 +25,7 @@ final class SmallScenario {
             duration: "1 min"
             """;
 
-    static final String VARIANTS =
+    public static final String VARIANTS =
             """
             variants:
               - {name: few, set: {workload.fanout: 1}}
@@ -33,7 +33,7 @@ final class SmallScenario {
             """;
 
     /** An hour of pings between a thousand nodes: more replications than anybody waits for. */
-    static final String LONG =
+    public static final String LONG =
             """
             schema_version: 1
             name: long
@@ -49,11 +49,11 @@ final class SmallScenario {
 
     private SmallScenario() {}
 
-    static String expecting(String expectations) {
+    public static String expecting(String expectations) {
         return GOSSIP + "expect:\n" + expectations.indent(2);
     }
 
-    static Path write(Path folder, String name, String text) {
+    public static Path write(Path folder, String name, String text) {
         try {
             return Files.writeString(folder.resolve(name), text);
         } catch (IOException e) {

@@ -3,7 +3,8 @@ package io.omerta.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.cli.cluster.ThisProgram;
+import io.omerta.cli.process.ThisProgram;
+import io.omerta.cli.terminal.CliExit;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class StartTest {
     @Test
     void tooLittleMemoryToBeginIsNoViolation() throws Exception {
-        List<String> words = new ArrayList<>(ThisProgram.words(Omerta.class.getName()));
+        List<String> words = new ArrayList<>(ThisProgram.words());
         words.add(1, "-XX:MaxMetaspaceSize=2m");
         words.add("--help");
         Process process = new ProcessBuilder(words).redirectErrorStream(true).start();

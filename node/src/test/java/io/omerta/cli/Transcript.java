@@ -1,11 +1,12 @@
 package io.omerta.cli;
 
+import io.omerta.cli.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /** A terminal that remembers what was written to it. */
-final class Transcript {
+public final class Transcript {
     private final ByteArrayOutputStream outBytes = new ByteArrayOutputStream();
     private final ByteArrayOutputStream errBytes = new ByteArrayOutputStream();
     private final Terminal terminal;
@@ -14,23 +15,23 @@ final class Transcript {
         terminal = new Terminal(channel(outBytes, interactive), channel(errBytes, interactive), widthColumns);
     }
 
-    static Transcript ofFiles() {
+    public static Transcript ofFiles() {
         return new Transcript(false, 80);
     }
 
-    static Transcript ofScreen(int widthColumns) {
+    public static Transcript ofScreen(int widthColumns) {
         return new Transcript(true, widthColumns);
     }
 
-    Terminal terminal() {
+    public Terminal terminal() {
         return terminal;
     }
 
-    String out() {
+    public String out() {
         return outBytes.toString(StandardCharsets.UTF_8);
     }
 
-    String err() {
+    public String err() {
         return errBytes.toString(StandardCharsets.UTF_8);
     }
 

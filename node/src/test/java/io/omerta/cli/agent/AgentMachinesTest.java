@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.omerta.cli.RentingDevnet;
+import io.omerta.cli.machine.RentingDevnet;
 import io.omerta.node.devnet.Devnet;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.RentingSteps;

@@ -1,0 +1,104 @@
+package io.omerta.cli.agent;
+
+import io.omerta.cli.options.NodeFolderOptions;
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.process.EndHook;
+import io.omerta.cli.scenario.ListCommand;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.wallet.Amount;
+import io.omerta.scenarios.load.yaml.Confinement;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Serves a language model: machines to rent, and simulations. */
+@Command(
+        name = "mcp",
+        description = "Serve an agent: the Model Context Protocol on standard input and output.",
+        sortOptions = false)
+public final class McpCommand implements Callable<Integer> {
+    private static final String INSTRUCTIONS =
+            "Rents Linux machines of other people (machine_...), and simulates peer-to-peer networks, protocols and markets"
+                    + " (scenario_...). Machines cost money by the second: release each as soon as it has done its work.";
+
+    private final Terminal terminal;
+
+    @Mixin
+    private NodeFolderOptions node;
+
+    @Option(
+            names = "--spend",
+            paramLabel = "CREDITS",
+            defaultValue = "0",
+            description = "Most that agents may spend on machines in 24 hours; they cannot raise it (default:"
+                    + " ${DEFAULT-VALUE}).")
+    private String spend = "";
+
+    @Option(
+            names = "--allow",
+            paramLabel = "WHERE",
+            description = "Where their machines may go, as for \"omerta machine request\".")
+    private List<String> allow = new ArrayList<>();
+
+    @Option(names = "--out", paramLabel = "DIR", description = "Folder for results (default: ${DEFAULT-VALUE}).")
+    private Path out = Path.of("out");
+
+    @Option(
+            names = "--scenarios",
+            paramLabel = "DIR",
+            description =
+                    "A folder whose files their scenarios may read and whose plug-ins they may run, beside that of"
+                            + " the shipped ones; may be repeated.")
+    private List<Path> scenarios = new ArrayList<>();
+
+    public McpCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        long limit;
+        try {
+            limit = Amount.micros(spend);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException("--spend: " + e.getMessage());
+        }
+        Confinement confinement = confinement();
+        try (RentedMachines machines = new RentedMachines(node.folder().machineSocket())) {
+            List<AgentTool> tools = new ArrayList<>(new MachineTools(
+                            machines, node.folder().root().resolve("agents").resolve("spent.json"), limit, allow)
+                    .tools());
+            tools.addAll(new ScenarioTools(new ChildProgram(confinement), out).tools());
+            AgentServer server = new AgentServer(
+                    BuildInfo.ofProcess().version(), INSTRUCTIONS, tools, System.in, terminal.out().stream());
+            EndHook end = EndHook.add(server::end);
+            server.serve();
+            end.remove();
+        }
+        return CliExit.HELD.code();
+    }
+
+    private Confinement confinement() {
+        List<Path> folders = new ArrayList<>(List.of(ListCommand.shipped()));
+        for (Path folder : scenarios) {
+            if (!Files.isDirectory(folder)) {
+                throw new InvalidInputException("--scenarios: " + folder + " is not a folder");
+            }
+            folders.add(folder);
+        }
+        Confinement confinement = new Confinement(folders, out);
+        if (confinement.reads(node.folder().root())) {
+            throw new InvalidInputException("agents could read the keys in "
+                    + node.folder().root() + "; give --out and --scenarios folders that do not hold that of the node");
+        }
+        return confinement;
+    }
+}

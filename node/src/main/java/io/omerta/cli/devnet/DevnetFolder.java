@@ -1,0 +1,55 @@
+package io.omerta.cli.devnet;
+
+import io.omerta.cli.process.Interruption;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Where the nodes of a devnet are, as long as it lives. */
+final class DevnetFolder {
+    /** Lets nodes live in a folder; stops them before it ends, whatever happens. */
+    @FunctionalInterface
+    interface Devnets {
+        /** Gives the exit code. */
+        int run(Path folder) throws IOException, InterruptedException;
+    }
+
+    private DevnetFolder() {}
+
+    /**
+     * Lets nodes live. After Ctrl-C, too, nothing of them is left when the process goes.
+     *
+     * @param kept a folder that stays with what is in it; null for one that does not
+     */
+    static int use(Terminal terminal, @Nullable Path kept, Devnets devnets) throws IOException {
+        try (Interruption interruption = new Interruption(terminal, Thread.currentThread())) {
+            Path folder = kept == null ? Files.createTempDirectory("omerta-devnet-") : Files.createDirectories(kept);
+            try {
+                return devnets.run(folder);
+            } catch (InterruptedException e) {
+                terminal.err().println("interrupted; the nodes have stopped");
+                return CliExit.INTERRUPTED.code();
+            } finally {
+                if (kept == null) {
+                    delete(folder);
+                }
+            }
+        }
+    }
+
+    private static void delete(Path folder) throws IOException {
+        List<Path> content;
+        try (Stream<Path> all = Files.walk(folder)) {
+            content = all.sorted(Comparator.reverseOrder()).toList();
+        }
+        for (Path each : content) {
+            Files.delete(each);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.omerta.cli.doctor;
+
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.machine.GuestTrial;
+import io.omerta.node.machine.Image;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.MachineTrial;
+import io.omerta.node.machine.QemuCheck;
+import io.omerta.node.machine.Scopes;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.NodeFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+
+/** Whether this computer can rent out machines. Who does not want that, misses nothing. */
+public final class RentingCheck {
+    private static final String NAME = "renting out";
+    private static final String GUEST = "guest";
+    private static final String IMAGE = "small";
+
+    private RentingCheck() {}
+
+    /** @param node whose small image is booted, if it has one */
+    public static List<MachineCheck> checks(Terminal terminal, NodeFolder node) {
+        QemuCheck found;
+        try {
+            found = QemuCheck.find();
+        } catch (IOException e) {
+            return List.of(new MachineCheck(
+                    NAME, MachineCheck.Status.OK, "not possible here, and not needed else: " + e.getMessage(), ""));
+        }
+        Scopes scopes = Scopes.find();
+        return List.of(confinement(found, scopes), guest(terminal, found, scopes, node));
+    }
+
+    private static MachineCheck confinement(QemuCheck found, Scopes scopes) {
+        return found.confined()
+                ? new MachineCheck(
+                        NAME,
+                        MachineCheck.Status.OK,
+                        "QEMU " + found.version() + ", confined; " + scopes.description(),
+                        "")
+                : new MachineCheck(
+                        NAME,
+                        MachineCheck.Status.WARN,
+                        "QEMU " + found.version() + "; " + scopes.description()
+                                + "; nothing keeps it from seeing other files",
+                        "\"apt-get install bubblewrap\"; where it is there, allow user namespaces (\"sysctl"
+                                + " kernel.apparmor_restrict_unprivileged_userns=0\" on Ubuntu)");
+    }
+
+    private static MachineCheck guest(Terminal terminal, QemuCheck found, Scopes scopes, NodeFolder node) {
+        try {
+            if (Files.isDirectory(node.images())) {
+                ImageStore images = new ImageStore(node.images());
+                Optional<Image> image = images.find(IMAGE);
+                if (image.isPresent()) {
+                    terminal.err().println("booting a guest, which may take half a minute...");
+                    return new MachineCheck(
+                            GUEST, MachineCheck.Status.OK, GuestTrial.speed(found, scopes, images, image.get()), "");
+                }
+            }
+        } catch (IOException e) {
+            return new MachineCheck(
+                    GUEST,
+                    MachineCheck.Status.WARN,
+                    "none boots from the image \"" + IMAGE + "\", which \"omerta machine image make\" makes anew: "
+                            + DeskClient.printable(String.valueOf(e.getMessage())),
+                    "");
+        }
+        return new MachineCheck(
+                GUEST,
+                MachineCheck.Status.OK,
+                "none was booted, for " + node.root() + " has no image; machines run " + MachineTrial.speed(found),
+                "after " + (Files.exists(node.config()) ? "" : "\"omerta node init\" and ")
+                        + "\"omerta machine image make\" this check boots one");
+    }
+}

@@ -1,0 +1,105 @@
+package io.omerta.cli.hunt;
+
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.hunt.FoundScenario;
+import io.omerta.scenarios.hunt.Minimiser.Failing;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.run.ProgramCall;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Where a scenario that violates something is written. */
+final class FoundFile {
+    @Option(
+            names = "--to",
+            paramLabel = "FILE",
+            description =
+                    "Where to write what is found; a folder, if there are several variants (default: in out/NAME).")
+    private @Nullable Path to;
+
+    /**
+     * Before time is spent: nobody's file is overwritten.
+     *
+     * @param isFolder whether several are written
+     * @throws InvalidInputException if something is in the way
+     */
+    void refuseTaken(boolean isFolder) {
+        if (to != null && Files.exists(to) && !(isFolder && Files.isDirectory(to))) {
+            throw new InvalidInputException(to + " exists; choose another name with --to, or remove it");
+        }
+    }
+
+    /**
+     * Where it is going to be written.
+     *
+     * @param isFolder whether several are written
+     */
+    Path folder(String scenario, boolean isFolder) {
+        return to == null ? Path.of("out", scenario) : isFolder ? to : to.resolveSibling("");
+    }
+
+    /** Writes one of several. */
+    Path write(Terminal terminal, Failing least, String scenario, String variant) throws IOException {
+        Path file = folder(scenario, true).resolve("minimal-" + variant + ".yaml");
+        replace(terminal, least, scenario, file);
+        return file;
+    }
+
+    /**
+     * What is there already may have taken hours to find, and is kept under another name.
+     *
+     * @return SHA-256 of the trace of what is written
+     */
+    private static String replace(Terminal terminal, Failing least, String scenario, Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return FoundScenario.write(least, scenario, file);
+        }
+        Path kept = earlier(file, 1);
+        for (int i = 2; Files.exists(kept) && Files.mismatch(kept, file) >= 0; i++) {
+            kept = earlier(file, i);
+        }
+        boolean isKept = Files.exists(kept);
+        if (!isKept) {
+            Files.copy(file, kept);
+        }
+        String trace = FoundScenario.write(least, scenario, file);
+        if (Files.mismatch(kept, file) >= 0) {
+            terminal.err().println("what " + file + " held before is kept as " + kept);
+        } else if (!isKept) {
+            Files.delete(kept);
+        }
+        return trace;
+    }
+
+    private static Path earlier(Path file, int number) {
+        return file.resolveSibling("earlier-" + number + "-" + file.getFileName());
+    }
+
+    /**
+     * Writes what was found, and says so.
+     *
+     * @param hunted runs that it took to find it, if it had to be looked for
+     * @param runs that it took to make it small
+     */
+    void write(Terminal terminal, String scenario, Failing least, long hunted, long runs) throws IOException {
+        Path file = to == null
+                ? Path.of("out", scenario, "minimal-" + least.violation().id() + ".yaml")
+                : to;
+        String trace = replace(terminal, least, scenario, file);
+        terminal.out().println("violated  " + least.violation().statement());
+        terminal.out().println("          " + least.violation().measured());
+        terminal.out()
+                .println("minimal   " + size(least) + ", " + (hunted > 0 ? "found after " + hunted + " runs and " : "")
+                        + "made small by " + runs + (hunted > 0 ? "" : " runs"));
+        terminal.out().println("replay    " + ProgramCall.text() + " run " + file);
+        terminal.out().println("trace     " + trace);
+    }
+
+    static String size(Failing failing) {
+        int steps = FoundScenario.steps(failing.draft());
+        return steps + (steps == 1 ? " step, " : " steps, ") + failing.events() + " events";
+    }
+}

@@ -1,0 +1,208 @@
+package io.omerta.cli.hunt;
+
+import io.omerta.cli.options.ScenarioOptions;
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.process.Interruption;
+import io.omerta.cli.process.ProgramIdentity;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.hunt.Budget;
+import io.omerta.scenarios.hunt.Hunt;
+import io.omerta.scenarios.hunt.HuntTries;
+import io.omerta.scenarios.hunt.Minimiser;
+import io.omerta.scenarios.hunt.Minimiser.Failing;
+import io.omerta.scenarios.hunt.Trials;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.run.IdleSettings;
+import io.omerta.scenarios.run.KnownReplications;
+import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.sim.replication.CancellationToken;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.zip.CRC32;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lets an adversary loose on a scenario, and keeps what he finds as a scenario. */
+@Command(
+        name = "hunt",
+        description = "Look for faults, sessions and lies of one node that make a scenario violate a property.",
+        sortOptions = false)
+public final class HuntCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private ScenarioOptions scenarioOptions;
+
+    @Option(
+            names = "--budget",
+            paramLabel = "TIME",
+            converter = TimeSpan.class,
+            description =
+                    "How much processor time to spend on looking, for each variant; what is found may be made smaller for"
+                            + " as long again (default: 5min).")
+    private Duration time = Duration.ofMinutes(5);
+
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            converter = RunCount.class,
+            description = "How many runs to look at; unlike a time, this repeats itself (default: any number).")
+    private long runs = Long.MAX_VALUE;
+
+    @Option(
+            names = "--except",
+            paramLabel = "ID",
+            description = "A property whose violation is nothing new; may be repeated.")
+    private List<String> known = new ArrayList<>();
+
+    @Mixin
+    private FoundFile foundFile = new FoundFile();
+
+    /** Whether a scenario or variant was given up before any run of it had a result. */
+    private boolean undecided;
+
+    public HuntCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Scenario scenario = scenarioOptions.load();
+        refuse(scenario);
+        IdleSettings.of(scenario).forEach(terminal.err()::println);
+        try (Interruption interruption = new Interruption(terminal);
+                ProgressLine progress = new ProgressLine(terminal);
+                HuntTries tries = new HuntTries(tries(scenario))) {
+            CancellationToken token = interruption.token();
+            boolean found = scenario.variants().isEmpty()
+                    ? hunt(scenario, token, progress, tries)
+                    : huntEach(scenario, token, progress, tries);
+            terminal.err().println("every run that was tried: " + tries.file());
+            CliExit nothing = undecided ? CliExit.INCONCLUSIVE : CliExit.HELD;
+            return (token.isCancelled() ? CliExit.INTERRUPTED : found ? CliExit.VIOLATED : nothing).code();
+        }
+    }
+
+    /** Of another scenario, program or set of known violations, it is another file. */
+    private Path tries(Scenario scenario) {
+        String identity = KnownReplications.key(scenario) + ProgramIdentity.of(BuildInfo.ofProcess()) + known;
+        CRC32 checksum = new CRC32();
+        checksum.update(identity.getBytes(StandardCharsets.UTF_8));
+        return foundFile
+                .folder(scenario.name(), !scenario.variants().isEmpty())
+                .resolve("tries-" + HexFormat.of().toHexDigits((int) checksum.getValue()) + ".csv");
+    }
+
+    private void refuse(Scenario scenario) {
+        Path file = scenarioOptions.file();
+        if (!(scenario.subject() instanceof Subject.Mesh)) {
+            throw new InvalidInputException(
+                    file + ": a hunt is for scenarios with nodes, and this one is about an economy;"
+                            + " see: omerta search --help");
+        }
+        if (!Hunt.hasPrey(scenario)) {
+            throw new InvalidInputException(file
+                    + ": nothing in this scenario can be violated; let it run sessions, or expect that a metric is"
+                    + " at_most something");
+        }
+        UnmeasuredMetric.refuseProperties(scenario, known, "--except");
+        foundFile.refuseTaken(!scenario.variants().isEmpty());
+    }
+
+    /** What became of one scenario. */
+    private record Prey(Hunt.Result result, long runs, long nanos) {}
+
+    private Prey look(
+            String variant, Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries) {
+        long sinceNanos = ProcessorTime.nanos();
+        Budget budget = new Budget(runs, time.toNanos(), ProcessorTime::nanos, token);
+        AtomicBoolean judged = new AtomicBoolean();
+        Hunt.Result result = Hunt.run(
+                scenario,
+                scenarioOptions.directory(),
+                new TreeSet<>(known),
+                new Trials(budget),
+                (draft, trial, covered) -> {
+                    judged.set(true);
+                    tries.add(variant, draft, trial);
+                    progress.update(
+                            () -> "run " + budget.runs() + ", came by " + covered + " transitions and kinds of faults");
+                });
+        if (!judged.get() && !token.isCancelled()) {
+            undecided = true;
+            progress.println((variant.isEmpty() ? scenario.name() : variant)
+                    + ": inconclusive, since not even the run without an adversary came to a result; give a larger --budget,"
+                    + " or see what \"omerta run\" says");
+        }
+        return new Prey(result, budget.runs(), ProcessorTime.nanos() - sinceNanos);
+    }
+
+    private Budget smaller(CancellationToken token) {
+        return new Budget(Long.MAX_VALUE, time.toNanos(), ProcessorTime::nanos, token);
+    }
+
+    private static Failing least(Failing failing, Budget budget, ProgressLine progress) {
+        return Minimiser.minimise(
+                failing,
+                new Trials(budget),
+                less -> progress.update(() -> FoundFile.size(less) + ", " + budget.runs() + " runs"));
+    }
+
+    private boolean hunt(Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries)
+            throws IOException {
+        Prey prey = look("", scenario, token, progress, tries);
+        Failing failing = prey.result().failing();
+        if (undecided) {
+            return false;
+        }
+        if (failing == null) {
+            terminal.out()
+                    .println(scenario.name() + ": nothing was violated in " + prey.runs() + " runs, which came by "
+                            + prey.result().covered() + " transitions and kinds of faults");
+            prey.result().anyway().forEach(id -> terminal.out()
+                    .println(id + " was, but by the shipped rules it is as well"));
+            return false;
+        }
+        progress.println(failing.violation().id() + " is violated in run " + prey.runs());
+        Budget budget = smaller(token);
+        foundFile.write(terminal, scenario.name(), least(failing, budget, progress), prey.runs(), budget.runs());
+        terminal.err()
+                .println("to look for something else, add --except "
+                        + failing.violation().id());
+        return true;
+    }
+
+    private boolean huntEach(Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries)
+            throws IOException {
+        HuntTable table = new HuntTable(
+                terminal, scenario.variants().stream().map(Variant::name).toList());
+        for (Variant variant : scenario.variants()) {
+            if (!token.isCancelled()) {
+                Prey prey = look(variant.name(), variant.scenario(), token, progress, tries);
+                Failing failing = prey.result().failing();
+                if (failing == null) {
+                    table.nothing(variant.name(), prey.runs(), prey.nanos(), prey.result());
+                } else {
+                    Failing least = least(failing, smaller(token), progress);
+                    Path file = foundFile.write(terminal, least, scenario.name(), variant.name());
+                    table.found(variant.name(), prey.runs(), prey.nanos(), least, file);
+                }
+            }
+        }
+        return table.end();
+    }
+}

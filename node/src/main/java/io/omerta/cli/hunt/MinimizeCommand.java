@@ -1,0 +1,105 @@
+package io.omerta.cli.hunt;
+
+import io.omerta.cli.options.ScenarioOptions;
+import io.omerta.cli.process.Interruption;
+import io.omerta.cli.results.RecordedRun;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.hunt.Budget;
+import io.omerta.scenarios.hunt.FirstFailure;
+import io.omerta.scenarios.hunt.Minimiser;
+import io.omerta.scenarios.hunt.Minimiser.Failing;
+import io.omerta.scenarios.hunt.Trials;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.run.UnmeasuredMetric;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Takes away from a scenario that violates a property what the violation does not need. */
+@Command(
+        name = "minimize",
+        description = "Make a scenario that violates a property as small as it can be while it still does.",
+        sortOptions = false)
+public final class MinimizeCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private ScenarioOptions scenarioOptions;
+
+    @Option(
+            names = "--property",
+            paramLabel = "ID",
+            description = "The property or expectation that is to be violated (default: the first that is).")
+    private @Nullable String property;
+
+    @Option(
+            names = "--budget",
+            paramLabel = "TIME",
+            converter = TimeSpan.class,
+            description = "Processor time after which it is small enough (default: 5min).")
+    private Duration time = Duration.ofMinutes(5);
+
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            converter = RunCount.class,
+            description = "Runs after which it is; unlike a time, this repeats itself (default: any number).")
+    private long runs = Long.MAX_VALUE;
+
+    @Mixin
+    private FoundFile foundFile = new FoundFile();
+
+    public MinimizeCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Path file = scenarioOptions.file();
+        RecordedRun run = Files.isDirectory(file) ? RecordedRun.open(file) : null;
+        Scenario scenario = run == null ? scenarioOptions.load() : run.scenario();
+        Path directory = run == null ? scenarioOptions.directory() : run.scenarioDirectory();
+        UnmeasuredMetric.refuseProperties(scenario, property == null ? List.of() : List.of(property), "--property");
+        foundFile.refuseTaken(false);
+        List<Scenario> variants = scenario.variants().isEmpty()
+                ? List.of(scenario)
+                : scenario.variants().stream().map(Variant::scenario).toList();
+        try (Interruption interruption = new Interruption(terminal);
+                ProgressLine progress = new ProgressLine(terminal)) {
+            Budget budget = new Budget(runs, time.toNanos(), ProcessorTime::nanos, interruption.token());
+            Trials trials = new Trials(budget);
+            for (Scenario each : variants) {
+                progress.update(() -> "looking for a run that fails");
+                Failing failing = FirstFailure.of(each, directory, property, trials);
+                if (failing != null) {
+                    progress.println(failing.violation().id() + " is violated with seed "
+                            + failing.draft().value("seed"));
+                    Failing least = Minimiser.minimise(
+                            failing,
+                            trials,
+                            smaller -> progress.update(() -> FoundFile.size(smaller) + ", " + budget.runs() + " runs"));
+                    foundFile.write(terminal, scenario.name(), least, 0, budget.runs());
+                    return (interruption.token().isCancelled() ? CliExit.INTERRUPTED : CliExit.VIOLATED).code();
+                }
+            }
+            terminal.out()
+                    .println(
+                            budget.isSpent()
+                                    ? "no run that fails was found before the budget was spent"
+                                    : scenario.name() + ": nothing is violated"
+                                            + (property == null ? "" : " that is called " + property)
+                                            + "; there is nothing to minimise");
+            return (budget.isSpent() ? CliExit.INCONCLUSIVE : CliExit.HELD).code();
+        }
+    }
+}

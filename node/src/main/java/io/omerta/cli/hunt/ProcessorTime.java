@@ -1,0 +1,17 @@
+package io.omerta.cli.hunt;
+
+import java.time.Duration;
+
+/** Time that processors have spent on this program. What it buys does not depend on what else the machine does. */
+final class ProcessorTime {
+    private ProcessorTime() {}
+
+    /** Nanoseconds since the program began; by the clock where the system does not tell. */
+    static long nanos() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .map(Duration::toNanos)
+                .orElseGet(System::nanoTime);
+    }
+}

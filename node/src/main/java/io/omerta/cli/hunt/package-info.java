@@ -1,0 +1,7 @@
+/**
+ * The commands that look for a violation and make it small: {@code hunt} and {@code minimize}.
+ */
+@NullMarked
+package io.omerta.cli.hunt;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,198 @@
+package io.omerta.cli.machine;
+
+import io.omerta.cli.options.MachineDeskOptions;
+import io.omerta.cli.process.TidyEnd;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.service.NodeRefusedException;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Copies files to or from a machine, by {@code tar} on both sides. */
+@Command(
+        name = "copy",
+        description = "Copy files and folders into a folder on the other side, which is made if it is missing.",
+        sortOptions = false)
+final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
+    private static final Pattern REMOTE = Pattern.compile("([0-9a-f]{1,64}):(.*)");
+
+    @Mixin
+    private MachineDeskOptions desk;
+
+    @Parameters(
+            arity = "2..*",
+            paramLabel = "PATH",
+            description = "What to copy, and at the end the folder for it. ID:PATH is on a machine; one side has one.")
+    private List<String> paths = List.of();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        String to = paths.get(paths.size() - 1);
+        List<String> from = paths.subList(0, paths.size() - 1);
+        Matcher target = REMOTE.matcher(to);
+        List<Matcher> sources =
+                from.stream().map(REMOTE::matcher).filter(Matcher::matches).toList();
+        if (target.matches() && sources.isEmpty()) {
+            return send(from.stream().map(MachineCopyCommand::here).toList(), target.group(1), remote(target));
+        }
+        if (target.matches()
+                || sources.size() < from.size()
+                || sources.stream().map(source -> source.group(1)).distinct().count() > 1) {
+            throw new InvalidInputException("one side of a copy is this computer, the other one machine, as ID:PATH");
+        }
+        List<Source> remote =
+                sources.stream().map(source -> Source.of(remote(source))).toList();
+        Source.refuseTwins(remote);
+        try {
+            Files.createDirectories(Path.of(to));
+        } catch (IOException e) {
+            throw new InvalidInputException(to + ": this is no folder, and none can be made there");
+        }
+        int exitCode = 0;
+        for (Map.Entry<Path, List<String>> folder : byFolder(remote).entrySet()) {
+            int own = fetch(sources.get(0).group(1), folder.getKey(), folder.getValue(), false, Path.of(to));
+            exitCode = exitCode == 0 ? own : exitCode;
+        }
+        return exitCode;
+    }
+
+    /**
+     * Something to copy.
+     *
+     * @param name in the folder; empty for all that is in it
+     */
+    private record Source(Path folder, String name) {
+        static Source of(Path path) {
+            String name = Objects.toString(path.getFileName(), "");
+            return name.matches("\\.{0,2}")
+                    ? new Source(path, "")
+                    : new Source(Objects.requireNonNullElse(path.getParent(), Path.of(".")), name);
+        }
+
+        Path path() {
+            return folder.resolve(name);
+        }
+
+        static void refuseTwins(List<Source> sources) {
+            Map<String, Source> byName = new TreeMap<>();
+            for (Source source : sources) {
+                Source twin = byName.put(source.name, source);
+                if (twin != null && !twin.equals(source) && !source.name.isEmpty()) {
+                    throw new InvalidInputException(
+                            twin.path() + " and " + source.path()
+                                    + " have one name, so that one would replace the other; copy each into a folder of its own");
+                }
+            }
+        }
+    }
+
+    private static Source here(String path) {
+        if (!Files.exists(Path.of(path))) {
+            throw new InvalidInputException(path + ": there is no such file");
+        }
+        return Source.of(Path.of(path));
+    }
+
+    private static Path remote(Matcher place) {
+        return Path.of(RentedMachines.fromHome(place.group(2)));
+    }
+
+    /** A link that is named stands for what it leads to; links within folders stay links. */
+    private int send(List<Source> sources, String id, Path to) throws InterruptedException {
+        Source.refuseTwins(sources);
+        List<String> folders = new ArrayList<>();
+        List<String> files = new ArrayList<>();
+        for (Source source : sources) {
+            boolean isFolder = Files.isDirectory(source.path());
+            (isFolder ? folders : files)
+                    .addAll(List.of(
+                            "-C",
+                            source.folder().toAbsolutePath().toString(),
+                            "./" + source.name() + (isFolder ? "/." : "")));
+        }
+        String folder = RentedMachines.quoted(to.toString());
+        List<String> unpacking = ssh(id, "mkdir -p " + folder + " && tar -xf - -C " + folder);
+        int exitCode = send("-cf", folders, unpacking);
+        return exitCode == 0 ? send("-chf", files, unpacking) : exitCode;
+    }
+
+    private static int send(String options, List<String> members, List<String> unpacking) throws InterruptedException {
+        List<String> packing = new ArrayList<>(List.of("tar", options, "-"));
+        packing.addAll(members);
+        return members.isEmpty() ? 0 : copy(packing, unpacking).first();
+    }
+
+    /** The names in each folder: BusyBox's tar looks for all in the last one that it is given. */
+    private static Map<Path, List<String>> byFolder(List<Source> sources) {
+        Map<Path, List<String>> byFolder = new LinkedHashMap<>();
+        sources.forEach(source -> byFolder.computeIfAbsent(source.folder(), unknown -> new ArrayList<>())
+                .add(source.name()));
+        return byFolder;
+    }
+
+    /** @param following whether links are followed; otherwise those among the names are fetched once more so */
+    private int fetch(String id, Path folder, List<String> names, boolean following, Path to)
+            throws InterruptedException {
+        StringBuilder packing = new StringBuilder(
+                "tar " + (following ? "-chf" : "-cf") + " - -C " + RentedMachines.quoted(folder.toString()));
+        names.forEach(name -> packing.append(" ./").append(RentedMachines.quoted(name)));
+        List<String> ssh = ssh(id, packing.toString());
+        try (FetchedFiles fetched = new FetchedFiles(to)) {
+            Exits exits = copy(ssh, fetched.unpacking());
+            if (exits.ofReader() != 0) {
+                return exits.first(); // a file that has come in part must not replace one that is whole
+            }
+            List<String> links = following ? List.of() : fetched.dropLinks(names);
+            List<String> unasked = fetched.keep(names);
+            if (!unasked.isEmpty()) {
+                throw new NodeRefusedException("the machine has also sent \"" + DeskClient.printable(unasked.get(0))
+                        + "\", which was not asked for and is left out: do not trust what has come from it");
+            }
+            int ofLinks = links.isEmpty() ? 0 : fetch(id, folder, links, true, to);
+            return exits.first() == 0 ? ofLinks : exits.first();
+        } catch (IOException e) {
+            throw new InvalidInputException("what has come cannot be put into " + to + ": " + FileTrouble.describe(e));
+        }
+    }
+
+    private List<String> ssh(String id, String line) {
+        return MachineSsh.to(desk, id).command(false, List.of(line));
+    }
+
+    /** The exit codes of a program and of the one that reads its output. */
+    private record Exits(int ofWriter, int ofReader) {
+        /** The first that is not 0. */
+        int first() {
+            return ofWriter == 0 ? ofReader : ofWriter;
+        }
+    }
+
+    /** Runs two programs, the first one's output being the other's input. */
+    private static Exits copy(List<String> from, List<String> to) throws InterruptedException {
+        ProcessBuilder source = new ProcessBuilder(from).redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder target = new ProcessBuilder(to)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .redirectOutput(ProcessBuilder.Redirect.INHERIT);
+        try {
+            List<Process> both = ProcessBuilder.startPipeline(List.of(source, target));
+            return new Exits(both.get(0).waitFor(), both.get(1).waitFor());
+        } catch (IOException e) {
+            throw new NodeRefusedException("copying needs tar and ssh on this computer: " + e.getMessage(), e);
+        }
+    }
+}

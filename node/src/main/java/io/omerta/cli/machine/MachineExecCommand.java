@@ -1,0 +1,46 @@
+package io.omerta.cli.machine;
+
+import io.omerta.cli.options.MachineDeskOptions;
+import io.omerta.cli.process.TidyEnd;
+import io.omerta.cli.terminal.Terminal;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs a command on a machine. */
+@Command(
+        name = "exec",
+        description = "Run a command on a machine, with this one's input and output. The exit code is the command's.",
+        sortOptions = false)
+final class MachineExecCommand implements Callable<Integer>, TidyEnd.Wanted {
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private MachineDeskOptions desk;
+
+    @Parameters(index = "0", paramLabel = "ID", description = "Beginning of the machine's id.")
+    private String id = "";
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "COMMAND",
+            description = "After --; one word is a line for the shell.")
+    private List<String> command = List.of();
+
+    MachineExecCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        return MachineSsh.to(desk, id).run(false, List.of(RemoteCommand.line(spec, command)), terminal.err()::println);
+    }
+}

@@ -1,0 +1,63 @@
+package io.omerta.cli.machine;
+
+import io.omerta.cli.options.MachineDeskOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Opens a port of this computer that leads to a machine. */
+@Command(
+        name = "forward",
+        description = "Let a port of this computer lead to one of a machine, until the machine ends or the node stops.",
+        sortOptions = false)
+final class MachineForwardCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private MachineDeskOptions desk;
+
+    @Parameters(index = "0", paramLabel = "ID", description = "Beginning of the machine's id.")
+    private String id = "";
+
+    @Parameters(
+            index = "1",
+            paramLabel = "PORT:PORT",
+            description = "Of this computer, 0 for any free one, and of the machine.")
+    private String ports = "";
+
+    @Option(
+            names = "--close",
+            description = "Close the port of this computer again; that of the machine need not be named.")
+    private boolean close;
+
+    MachineForwardCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        if (!ports.matches("[0-9]{1,5}(:[0-9]{1,5})" + (close ? "?" : ""))) {
+            throw new InvalidInputException("two ports are written like 8080:80, not \"" + ports + "\"");
+        }
+        String[] each = ports.split(":", -1);
+        if (close) {
+            desk.ask(DeskClient.command("close_forward").put("id", id).put("local_port", Integer.parseInt(each[0])));
+            terminal.out().println("closed 127.0.0.1:" + each[0]);
+            return CliExit.HELD.code();
+        }
+        int port = desk.ask(DeskClient.command("forward")
+                        .put("id", id)
+                        .put("local_port", Integer.parseInt(each[0]))
+                        .put("machine_port", Integer.parseInt(each[1])))
+                .path("port")
+                .asInt();
+        terminal.out().println("127.0.0.1:" + port);
+        return CliExit.HELD.code();
+    }
+}

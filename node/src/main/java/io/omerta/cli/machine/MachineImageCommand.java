@@ -1,0 +1,256 @@
+package io.omerta.cli.machine;
+
+import io.omerta.cli.options.NodeFolderOptions;
+import io.omerta.cli.process.TidyEnd;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.machine.CloudDisk;
+import io.omerta.node.machine.Image;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.RootDisk;
+import io.omerta.node.machine.SmallImage;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The images that machines start from. */
+@Command(name = "image", description = "List the images that machines start from.", sortOptions = false)
+final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
+    private static final String SMALL = "small";
+
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private NodeFolderOptions node;
+
+    private MachineImageCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    static CommandLine commandLine(Terminal terminal) {
+        return new CommandLine(new MachineImageCommand(terminal))
+                .addSubcommand("list", new MachineImageCommand(terminal))
+                .addSubcommand(new Make(terminal))
+                .addSubcommand(new Add(terminal));
+    }
+
+    /** "image" is a command itself, so the folder may be named before the one that follows it. */
+    private static ImageStore store(CommandSpec spec, NodeFolderOptions node) throws IOException {
+        boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--data");
+        NodeFolder folder = !isNamed && spec.parent().userObject() instanceof MachineImageCommand before
+                ? before.node.folder()
+                : node.folder();
+        folder.requireNode();
+        return new ImageStore(folder.images());
+    }
+
+    private static void describe(Terminal terminal, String name, Image image) {
+        terminal.out().println(name + ": " + ((image.bytes() + (1 << 19)) >> 20) + " MiB");
+        image.parts().forEach(part -> terminal.out()
+                .println("  " + part.hash().toHex() + "  " + part.role().name().toLowerCase(Locale.ROOT)));
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        ImageStore store = store(spec, node);
+        Set<String> names = store.names();
+        if (names.isEmpty()) {
+            terminal.out().println("there is none; \"omerta machine image make\" makes one");
+        }
+        for (String name : names) {
+            try {
+                store.find(name).ifPresent(image -> describe(terminal, name, image));
+            } catch (IOException damaged) {
+                terminal.err().println(String.valueOf(damaged.getMessage()));
+            }
+        }
+        return CliExit.HELD.code();
+    }
+
+    /** Makes the small image. */
+    @Command(
+            name = "make",
+            description = "Make a small image out of Debian's packages: BusyBox and an SSH server.",
+            sortOptions = false)
+    private static final class Make implements Callable<Integer> {
+        private final Terminal terminal;
+
+        @Spec
+        private CommandSpec spec;
+
+        @Mixin
+        private NodeFolderOptions node;
+
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "NAME",
+                defaultValue = "small",
+                description = "Its name (default: ${DEFAULT-VALUE}).")
+        private String name = "";
+
+        Make(Terminal terminal) {
+            this.terminal = terminal;
+        }
+
+        @Override
+        public Integer call() throws IOException {
+            ImageStore store = store(spec, node);
+            try {
+                ImageStore.requireName(name);
+                Image image = SmallImage.make(store, terminal.err()::println);
+                store.name(name, image);
+                describe(terminal, name, image);
+                return CliExit.HELD.code();
+            } catch (IOException | IllegalArgumentException e) {
+                throw new InvalidInputException(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    /** Takes an image that was made elsewhere. */
+    @Command(
+            name = "add",
+            description = "Add an image of your own: a cloud image, a container's, a system in a folder, or a kernel.",
+            sortOptions = false)
+    private static final class Add implements Callable<Integer> {
+        private final Terminal terminal;
+
+        @Spec
+        private CommandSpec spec;
+
+        @Mixin
+        private NodeFolderOptions node;
+
+        @Parameters(paramLabel = "NAME", description = "Its name.")
+        private String name = "";
+
+        @Option(
+                names = "--kernel",
+                paramLabel = "FILE",
+                description = "For x86_64 (default: that of the image \"small\").")
+        private @Nullable Path kernel;
+
+        @Option(
+                names = "--initramfs",
+                paramLabel = "FILE",
+                description = "Its first file system (default: that of the image \"small\").")
+        private @Nullable Path initramfs;
+
+        @Option(
+                names = "--root",
+                paramLabel = "PATH",
+                description = "A folder with a Linux system, such as debootstrap makes, or a disk,"
+                        + " which it finds as /dev/vda, read-only.")
+        private @Nullable Path root;
+
+        @Option(
+                names = "--oci",
+                paramLabel = "FILE",
+                description =
+                        "The image of a container, as \"docker save\" and \"podman save\" write it, in place of --root.")
+        private @Nullable Path oci;
+
+        @Option(
+                names = "--cloud",
+                paramLabel = "FILE",
+                description =
+                        "A cloud image, in place of all others: qcow2 for x86_64 that boots by BIOS and has cloud-init.")
+        private @Nullable Path cloud;
+
+        Add(Terminal terminal) {
+            this.terminal = terminal;
+        }
+
+        /** A part of its own, or that of the small image. */
+        private static Image.Part part(ImageStore store, Image.Role role, @Nullable Path own) throws IOException {
+            if (own != null) {
+                return store.add(role, own);
+            }
+            return store.find(SMALL)
+                    .flatMap(small -> small.part(role))
+                    .filter(store::has)
+                    .orElseThrow(() ->
+                            new InvalidInputException("without --" + role.name().toLowerCase(Locale.ROOT)
+                                    + " it gets that of the image \"small\", which is not there; make it first: omerta machine image"
+                                    + " make"));
+        }
+
+        private static Image.Part packed(ImageStore store, Path system) throws IOException {
+            Path disk = Files.createTempFile("omerta-root-", ".squashfs");
+            try {
+                if (Files.isDirectory(system)) {
+                    RootDisk.pack(system, disk);
+                } else {
+                    RootDisk.packContainer(system, disk);
+                }
+                return store.add(Image.Role.ROOT, disk);
+            } finally {
+                Files.deleteIfExists(disk);
+            }
+        }
+
+        private List<Image.Part> parts(ImageStore store) throws IOException {
+            boolean fromKernel = kernel != null || initramfs != null || root != null || oci != null;
+            if (fromKernel == (cloud != null) || (root != null && oci != null)) {
+                throw new InvalidInputException(
+                        "an image of your own has --cloud alone, or any of --kernel, --initramfs and either --root or --oci");
+            }
+            if (cloud != null) {
+                long bytes = CloudDisk.diskBytes(cloud);
+                Image.Part part = store.add(Image.Role.CLOUD, cloud);
+                terminal.err().println("its machines need a provider that offers " + (bytes >> 20) + " MiB of disk");
+                return List.of(part);
+            }
+            List<Image.Part> parts = new ArrayList<>();
+            parts.add(part(store, Image.Role.KERNEL, kernel));
+            parts.add(part(store, Image.Role.INITRAMFS, initramfs));
+            if (root != null) {
+                Image.Part disk = Files.isDirectory(root) ? packed(store, root) : store.add(Image.Role.ROOT, root);
+                if (initramfs == null && !RootDisk.isPacked(store.file(disk))) {
+                    terminal.err()
+                            .println(root + " is no SquashFS: machines run the small image, and find the file as"
+                                    + " /dev/vda. For a system that is in it, unpack it and give --root the folder");
+                }
+                parts.add(disk);
+            } else if (oci != null) {
+                parts.add(packed(store, oci));
+            }
+            return parts;
+        }
+
+        @Override
+        public Integer call() throws IOException {
+            ImageStore store = store(spec, node);
+            try {
+                ImageStore.requireName(name);
+                Image image = new Image(parts(store));
+                store.name(name, image);
+                describe(terminal, name, image);
+                return CliExit.HELD.code();
+            } catch (IOException e) {
+                throw new InvalidInputException("the image cannot be added: " + FileTrouble.describe(e));
+            } catch (IllegalArgumentException e) {
+                throw new InvalidInputException("the image cannot be added: " + e.getMessage());
+            }
+        }
+    }
+}

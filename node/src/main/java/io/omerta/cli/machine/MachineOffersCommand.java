@@ -1,0 +1,77 @@
+package io.omerta.cli.machine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.cli.options.MachineDeskOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.cli.terminal.TextTable;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.PeerNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lists what others rent out. */
+@Command(name = "offers", description = "Show who rents out machines, at which price.", sortOptions = false)
+final class MachineOffersCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private MachineDeskOptions desk;
+
+    @Option(names = "--json", description = "Print JSON for programs to read.")
+    private boolean json;
+
+    MachineOffersCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        JsonNode offers = desk.ask(DeskClient.command("offers")).path("offers");
+        if (json) {
+            terminal.out().println(offers.toPrettyString());
+        } else if (offers.isEmpty()) {
+            terminal.out().println("nobody who can be reached offers machines");
+        } else {
+            PeerNames names = desk.folder().names();
+            List<List<String>> rows = new ArrayList<>();
+            rows.add(List.of(
+                    "provider",
+                    "credits/h",
+                    "free",
+                    "cpus",
+                    "MiB",
+                    "disk",
+                    "hours",
+                    "ms away",
+                    "confined",
+                    "accel",
+                    "boot s"));
+            for (JsonNode offer : offers) {
+                rows.add(List.of(
+                        names.text(offer.path("provider").asText()),
+                        offer.path("credits_per_hour").asText(),
+                        offer.path("free").asText(),
+                        offer.path("cpus").asText(),
+                        "" + (offer.path("memory_bytes").asLong() >> 20),
+                        offer.path("scratch_bytes").asLong() == 0
+                                ? "none"
+                                : "" + (offer.path("scratch_bytes").asLong() >> 20),
+                        offer.path("hours").asText(),
+                        offer.path("round_trip_ms").asText(),
+                        offer.path("confined").asBoolean() ? "yes" : "no",
+                        offer.path("accelerator").asText(),
+                        offer.path("boot_seconds").asLong() == 0
+                                ? ""
+                                : offer.path("boot_seconds").asText()));
+            }
+            new TextTable(rows, List.of(false, true, true, true, true, true, true, true, false, false, true))
+                    .print(terminal.out(), TextTable.widthColumns(terminal));
+        }
+        return CliExit.HELD.code();
+    }
+}

@@ -1,0 +1,39 @@
+package io.omerta.cli.machine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+
+/** Tells whoever waits for a machine that it has fallen silent, and that it is back: its connections just stand still. */
+final class MachineSilence {
+    private final String id;
+    private boolean told;
+
+    MachineSilence(String id) {
+        this.id = id;
+    }
+
+    /** What to say of an entry of the list of rented machines, if its machine is silent. */
+    static Optional<String> of(JsonNode machine) {
+        String id = machine.path("id").asText();
+        return machine.has("silent_seconds")
+                ? Optional.of("the machine " + id + " has not answered for "
+                        + machine.path("silent_seconds").asLong()
+                        + " s; it is waited for some minutes, or given back by: omerta machine release " + id)
+                : Optional.empty();
+    }
+
+    /** What has changed since the last list. */
+    Optional<String> news(JsonNode machines) {
+        for (JsonNode machine : machines) {
+            if (machine.path("id").asText().equals(id)
+                    && machine.path("state").asText().equals("running")) {
+                Optional<String> silence = of(machine);
+                if (silence.isPresent() != told) {
+                    told = silence.isPresent();
+                    return silence.or(() -> Optional.of("the machine " + id + " answers again"));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

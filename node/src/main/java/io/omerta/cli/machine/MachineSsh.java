@@ -1,0 +1,138 @@
+package io.omerta.cli.machine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.cli.options.MachineDeskOptions;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.PortPipe;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.service.NodeRefusedException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Speaks with a machine by the system's {@code ssh}, which goes through the node's own socket: no port is open that other users
+ * of this computer could use. Host keys are not checked: the mesh has proved who the provider is, and a provider can read its
+ * machines' memory anyway.
+ */
+public record MachineSsh(Path socket, String id, String key) {
+    /** The exit code of {@code ssh} when its connection fails. */
+    private static final int BROKEN = 255;
+
+    /** The end of a session may be heard of a moment after that of its connections. */
+    private static final long NEWS_MILLIS = 500;
+
+    private static final long LOOK_SECONDS = 5;
+
+    static MachineSsh to(MachineDeskOptions desk, String id) {
+        JsonNode found = desk.ask(DeskClient.command("find").put("id", id));
+        return new MachineSsh(
+                desk.folder().machineSocket(),
+                found.path("id").asText(),
+                found.path("key").asText());
+    }
+
+    /** The command line of {@code ssh}. */
+    public List<String> command(boolean terminal, List<String> remote) {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String pipe = String.join(
+                " ",
+                RentedMachines.quoted(java),
+                "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -Xmx32m -cp",
+                RentedMachines.quoted(classPath()),
+                PortPipe.class.getName(),
+                RentedMachines.quoted(socket.toString()),
+                id,
+                "22");
+        List<String> command = new ArrayList<>(List.of(
+                "ssh",
+                "-F",
+                "none",
+                "-i",
+                key,
+                "-o",
+                "IdentitiesOnly=yes",
+                "-o",
+                "BatchMode=yes",
+                "-o",
+                "LogLevel=ERROR",
+                "-o",
+                "StrictHostKeyChecking=no",
+                "-o",
+                "UserKnownHostsFile=/dev/null",
+                "-o",
+                "ServerAliveInterval=0",
+                "-o",
+                "ProxyCommand=" + pipe.replace("%", "%%"),
+                terminal ? "-t" : "-T",
+                "root@" + id));
+        if (!remote.isEmpty()) {
+            command.add("--");
+            command.addAll(remote);
+        }
+        return command;
+    }
+
+    /** With absolute paths: {@code ssh} may run it elsewhere. */
+    private static String classPath() {
+        List<String> parts = new ArrayList<>();
+        for (String part : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            parts.add(Path.of(part).toAbsolutePath().toString());
+        }
+        return String.join(File.pathSeparator, parts);
+    }
+
+    /**
+     * Runs {@code ssh} with this program's input and output; gives its exit code.
+     *
+     * @param say is told if the machine falls silent, and why it has ended if that has broken the connection
+     */
+    int run(boolean terminal, List<String> remote, Consumer<String> say) throws InterruptedException {
+        Process ssh;
+        try {
+            ssh = new ProcessBuilder(command(terminal, remote)).inheritIO().start();
+        } catch (IOException e) {
+            throw new NodeRefusedException(
+                    "ssh is not there; on Debian and Ubuntu \"apt-get install openssh-client\" brings it", e);
+        }
+        MachineSilence silence = new MachineSilence(id);
+        while (!ssh.waitFor(LOOK_SECONDS, TimeUnit.SECONDS)) {
+            try {
+                // On a terminal that ssh has taken over, a line does not begin at the margin by itself.
+                silence.news(DeskClient.rented(socket))
+                        .ifPresent(news -> say.accept(terminal ? "\r\n" + news + "\r" : news));
+            } catch (IOException | RentException e) {
+                // A node that has stopped ends the connection too.
+            }
+        }
+        int exitCode = ssh.exitValue();
+        if (exitCode == BROKEN) {
+            Thread.sleep(NEWS_MILLIS);
+            try {
+                ending(DeskClient.rented(socket), id).ifPresent(say);
+            } catch (IOException | RentException e) {
+                say.accept("the node has stopped, through which the machine is reached");
+            }
+        }
+        return exitCode;
+    }
+
+    /** Why one of the machines of a list does not run any more; nothing if it does. */
+    static Optional<String> ending(JsonNode machines, String id) {
+        for (JsonNode machine : machines) {
+            if (machine.path("id").asText().equals(id)
+                    && !machine.path("state").asText().equals("running")) {
+                String problem = DeskClient.printable(machine.path("problem").asText());
+                return Optional.of("the machine " + id + " is gone: "
+                        + (problem.isEmpty() ? "its --time is over, or it was released" : problem));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,170 @@
+package io.omerta.cli.machine;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.Wish;
+import io.omerta.node.service.PeerNames;
+import io.omerta.node.wallet.Amount;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** What a machine is to be like. */
+public final class MachineWishOptions {
+    private static final Pattern SIZE = Pattern.compile("([0-9]{1,6}) ?(MiB|GiB)");
+    private static final Pattern TIME = Pattern.compile("([0-9]{1,6}) ?(s|min|h)");
+    private static final Map<String, Integer> SECONDS = Map.of("s", 1, "min", 60, "h", 3_600);
+
+    @Option(
+            names = "--image",
+            paramLabel = "NAME",
+            defaultValue = "small",
+            description = "What it starts from (default: ${DEFAULT-VALUE}).")
+    private String image = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "PROVIDER",
+            description =
+                    "Only from this provider, by its id or name; may be given several times (default: the cheapest).")
+    private List<String> from = new ArrayList<>();
+
+    @Option(
+            names = "--cpus",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Processors (default: ${DEFAULT-VALUE}).")
+    private int cpus;
+
+    @Option(
+            names = "--memory",
+            paramLabel = "SIZE",
+            defaultValue = "512MiB",
+            description = "Memory, which is its disk as well (default: ${DEFAULT-VALUE}).")
+    private String memory = "";
+
+    @Option(
+            names = "--disk",
+            paramLabel = "SIZE",
+            description =
+                    "A second disk of this size, which the provider encrypts; an image of your own finds its name in"
+                            + " omerta.scratch of the kernel's command line, the small one mounts it at /scratch."
+                            + " With a cloud image, the size of its only disk (default: the image's).")
+    private String disk = "";
+
+    @Option(names = "--time", paramLabel = "TIME", description = "How long at most, in s, min or h (default: 1h).")
+    private @Nullable String time;
+
+    @Option(names = "--hours", paramLabel = "N", description = "The same in whole hours.")
+    private @Nullable Integer hours;
+
+    @Option(
+            names = "--price-max",
+            paramLabel = "CREDITS",
+            description = "Most that an hour may cost (default, without --from: 20, or ten times the cheapest offer).")
+    private String priceMax = "";
+
+    @Option(
+            names = "--allow",
+            paramLabel = "WHERE",
+            description =
+                    "Where it may go beside everything public: an address, a network or local:PORT for a port of this"
+                            + " computer; a name closes all that is not named; \"none\" leaves SSH alone.")
+    private List<String> allow = new ArrayList<>();
+
+    @Option(
+            names = "--network",
+            paramLabel = "NAME",
+            description =
+                    "Give it a place in a private network, where machines that you rent with the same name reach each"
+                            + " other as worker-0.swarm, worker-1.swarm and so on (default: it is alone). Not for a swarm, which has its own.")
+    private String network = "";
+
+    @Option(
+            names = "--user-data",
+            paramLabel = "FILE",
+            description = "Text that it finds at http://10.0.2.2/user-data, where cloud-init looks; up to 64 KiB.")
+    private @Nullable Path userData;
+
+    static String userData(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(Wish.USER_DATA_BYTES_MAX + 1);
+            if (bytes.length > Wish.USER_DATA_BYTES_MAX) {
+                throw new InvalidInputException(
+                        "--user-data: " + file + " has more than 64 KiB; \"omerta machine copy\" brings larger files");
+            }
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString()
+                    .replaceFirst("^\\uFEFF", "") // with these two, neither cloud-init nor a shell knows the first line
+                    .replace("\r\n", "\n");
+        } catch (CharacterCodingException e) {
+            throw new InvalidInputException("--user-data: " + file + " is no text in UTF-8", e);
+        } catch (IOException e) {
+            throw new InvalidInputException("--user-data: " + file + ": " + FileTrouble.reason(e), e);
+        }
+    }
+
+    public ObjectNode command(PeerNames names) {
+        ObjectNode command = DeskClient.command("request")
+                .put("image", image)
+                .put("cpus", cpus)
+                .put("memory_bytes", bytes("--memory", memory))
+                .put("scratch_bytes", disk.isEmpty() ? 0 : bytes("--disk", disk))
+                .put("seconds", seconds())
+                .put("network", network);
+        if (userData != null) {
+            command.put("user_data", userData(userData));
+        }
+        ArrayNode providers = command.putArray("from");
+        from.forEach(provider -> providers.add(names.idOf(provider).orElse(provider)));
+        ArrayNode places = command.putArray("allow");
+        allow.forEach(places::add);
+        if (!priceMax.isEmpty()) {
+            try {
+                command.put("micros_per_hour_max", Amount.micros(priceMax));
+            } catch (IllegalArgumentException e) {
+                throw new InvalidInputException("--price-max: " + e.getMessage());
+            }
+        }
+        return command;
+    }
+
+    private static long bytes(String option, String text) {
+        Matcher size = SIZE.matcher(text);
+        if (!size.matches()) {
+            throw new InvalidInputException(option + ": a size is written like 512MiB or 2GiB, not \"" + text + "\"");
+        }
+        return Long.parseLong(size.group(1)) << (size.group(2).equals("GiB") ? 30 : 20);
+    }
+
+    private long seconds() {
+        if (hours != null && (time != null || hours < 1)) {
+            throw new InvalidInputException("--hours: give a number from 1 on, or --time, but not both");
+        }
+        if (time == null) {
+            return TimeUnit.HOURS.toSeconds(hours == null ? 1 : hours);
+        }
+        Matcher span = TIME.matcher(time);
+        if (!span.matches()) {
+            throw new InvalidInputException("--time: a time is written like 90s, 30min or 2h, not \"" + time + "\"");
+        }
+        return Long.parseLong(span.group(1)) * SECONDS.getOrDefault(span.group(2), 1);
+    }
+}

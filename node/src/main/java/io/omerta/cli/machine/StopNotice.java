@@ -1,0 +1,79 @@
+package io.omerta.cli.machine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.node.service.NodeRefusedException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+/** What the stop of a node does to machines, to be said before it. */
+public final class StopNotice {
+    private static final int ID_DIGITS = 12;
+
+    /** A node that is stuck has to be stopped all the more. */
+    private static final long PATIENCE_SECONDS = 5;
+
+    private StopNotice() {}
+
+    /** A line for each machine that the node rents out or has rented. */
+    public static List<String> lines(NodeFolder node) {
+        return CompletableFuture.supplyAsync(() -> asked(node))
+                .completeOnTimeout(
+                        List.of("the node does not say which machines it has"), PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private static List<String> asked(NodeFolder node) {
+        List<String> lines = new ArrayList<>();
+        UnaryOperator<String> named = names(node);
+        try {
+            for (JsonNode machine : rentedOut(node)) {
+                lines.add("ends machine " + machine.path("session").asText().substring(0, ID_DIGITS) + " of "
+                        + named.apply(machine.path("consumer").asText()) + ": "
+                        + machine.path("state").asText() + ", "
+                        + (machine.path("memory_bytes").asLong() >> 20) + " MiB, for "
+                        + age(machine));
+            }
+            for (JsonNode machine : DeskClient.rented(node.machineSocket())) {
+                if (machine.path("state").asText().equals("running")) {
+                    lines.add("leaves the rented machine " + machine.path("id").asText()
+                            + " without a network; unless its job is detached, it stands still within a minute and is"
+                            + " deleted ten minutes later");
+                }
+            }
+        } catch (IOException | RentException absent) {
+            // A node that does not act yet has no machines; that none runs is said by whoever stops it.
+        }
+        return lines;
+    }
+
+    /** For how long a machine is there or reserved, such as 1h5m. */
+    public static String age(JsonNode machine) {
+        return Duration.ofSeconds(machine.path("seconds").asLong())
+                .toString()
+                .substring(2)
+                .toLowerCase(Locale.ROOT);
+    }
+
+    /** Names that cannot be read are no reason to leave a node running. */
+    private static UnaryOperator<String> names(NodeFolder node) {
+        try {
+            return node.names()::text;
+        } catch (NodeRefusedException unreadable) {
+            return id -> id;
+        }
+    }
+
+    private static JsonNode rentedOut(NodeFolder node) throws IOException {
+        return DeskClient.ask(node.machineSocket(), DeskClient.command("rented_out"))
+                .path("machines");
+    }
+}

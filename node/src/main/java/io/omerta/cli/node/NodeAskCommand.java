@@ -1,0 +1,157 @@
+package io.omerta.cli.node;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.cli.machine.StopNotice;
+import io.omerta.cli.options.NodeFolderOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.cli.terminal.TextTable;
+import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Option;
+
+/** Asks a running node something, by its socket, and prints the answer. */
+@Command(sortOptions = false)
+final class NodeAskCommand implements Callable<Integer> {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final long PATIENCE_NANOS = 60_000_000_000L;
+    private static final long POLL_MILLIS = 50;
+
+    private final NodeQuestion question;
+    private final Terminal terminal;
+
+    @CommandLine.Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private NodeFolderOptions node;
+
+    @Option(names = "--json", description = "Print JSON for programs to read.")
+    private boolean json;
+
+    private NodeAskCommand(NodeQuestion question, Terminal terminal) {
+        this.question = question;
+        this.terminal = terminal;
+    }
+
+    static CommandLine commandLine(NodeQuestion question, Terminal terminal) {
+        CommandLine commandLine = new CommandLine(new NodeAskCommand(question, terminal));
+        CommandSpec spec = commandLine.getCommandSpec().name(question.name().toLowerCase(Locale.ROOT));
+        spec.usageMessage().description(question.description());
+        if (!question.argument().isEmpty()) {
+            spec.addPositional(PositionalParamSpec.builder()
+                    .index("0")
+                    .arity(question.needsArgument() ? "1" : "0..1")
+                    .required(question.needsArgument())
+                    .paramLabel(question.argument().toUpperCase(Locale.ROOT))
+                    .description(capital(question.meaning()) + ".")
+                    .type(String.class)
+                    .build());
+        }
+        return commandLine;
+    }
+
+    private static String capital(String text) {
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    }
+
+    @Override
+    public Integer call() throws JsonProcessingException, InterruptedException {
+        ObjectNode request = JSON.createObjectNode();
+        request.put("command", question.name().toLowerCase(Locale.ROOT));
+        if (!spec.positionalParameters().isEmpty()) {
+            String argument = spec.positionalParameters().get(0).getValue();
+            if (argument != null) {
+                request.put(question.argument(), argument);
+            }
+        }
+        if (question == NodeQuestion.STOP) {
+            StopNotice.lines(node.folder()).forEach((json ? terminal.err() : terminal.out())::println);
+        }
+        JsonNode answer = answer(node.folder(), request);
+        if (question == NodeQuestion.STOP) {
+            awaitEnd(node.folder());
+        }
+        if (json) {
+            terminal.out().println(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(answer));
+        } else {
+            print(answer);
+        }
+        return CliExit.HELD.code();
+    }
+
+    /** So that what comes after this command finds the folder free. */
+    private static void awaitEnd(NodeFolder folder) throws InterruptedException {
+        long until = System.nanoTime() + PATIENCE_NANOS;
+        while (folder.isInUse()) {
+            if (System.nanoTime() - until > 0) {
+                throw new InvalidInputException(folder.root() + ": the node was told to stop, but still runs after "
+                        + PATIENCE_NANOS / 1_000_000_000 + " s; its log says what it is doing");
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    /**
+     * Asks the node of a folder.
+     *
+     * @throws InvalidInputException if none runs there, or it refuses, with the reason
+     */
+    static JsonNode answer(NodeFolder folder, JsonNode request) {
+        try {
+            JsonNode answer = AdminSocket.ask(folder.socket(), request);
+            if (answer.has("error")) {
+                throw new InvalidInputException(answer.path("error").asText());
+            }
+            return answer;
+        } catch (IOException e) {
+            folder.requireNode();
+            throw new InvalidInputException(
+                    folder.root() + ": no node runs here; start it with \"omerta node start --data " + folder.root()
+                            + "\"",
+                    e);
+        }
+    }
+
+    /** Names and values in lines; lists of things as tables. */
+    private void print(JsonNode answer) {
+        answer.properties().forEach(field -> {
+            JsonNode value = field.getValue();
+            if (value.isArray() && value.path(0).isObject()) {
+                table(value).print(terminal.out(), TextTable.widthColumns(terminal));
+            } else if (!value.isArray()) {
+                terminal.out().println(field.getKey().replace('_', ' ') + ": " + value.asText());
+            } else if (value.isEmpty() && answer.size() == 1) {
+                terminal.out().println("no " + field.getKey().replace('_', ' '));
+            } else {
+                value.forEach(item -> terminal.out().println(field.getKey().replace('_', ' ') + ": " + item.asText()));
+            }
+        });
+    }
+
+    private static TextTable table(JsonNode rows) {
+        List<String> names = new ArrayList<>();
+        rows.path(0).fieldNames().forEachRemaining(names::add);
+        List<List<String>> cells = new ArrayList<>();
+        cells.add(names.stream().map(name -> name.replace('_', ' ')).toList());
+        rows.forEach(row ->
+                cells.add(names.stream().map(name -> row.path(name).asText()).toList()));
+        return new TextTable(
+                cells,
+                names.stream().map(name -> rows.path(0).path(name).isNumber()).toList());
+    }
+}

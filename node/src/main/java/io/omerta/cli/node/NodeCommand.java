@@ -1,0 +1,34 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.terminal.CommandGroup;
+import io.omerta.cli.terminal.Terminal;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** The commands about live nodes. */
+@Command(name = "node", description = "Make, run and ask a live node.", sortOptions = false)
+public final class NodeCommand extends CommandGroup {
+    private NodeCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    /** The group with its commands, in the order of use. A new command is added here and nowhere else. */
+    public static CommandLine commandLine(Terminal terminal) {
+        CommandLine group = new CommandLine(new NodeCommand(terminal))
+                .addSubcommand(new NodeInitCommand(terminal))
+                .addSubcommand(new NodeIdentityCommand(terminal))
+                .addSubcommand(new NodeJoinCommand(terminal))
+                .addSubcommand(new NodeStartCommand(terminal));
+        for (NodeQuestion question : NodeQuestion.values()) {
+            group.addSubcommand(NodeAskCommand.commandLine(question, terminal));
+        }
+        return group.addSubcommand(new NodePayCommand(terminal))
+                .addSubcommand(new NodeMoneyCommand(terminal))
+                .addSubcommand(new NodeMachinesCommand(terminal))
+                .addSubcommand(new NodeBackupCommand(terminal))
+                .addSubcommand(new NodeRestoreCommand(terminal))
+                .addSubcommand(new NodeRepairCommand(terminal))
+                .addSubcommand(new NodeReplayCommand(terminal))
+                .addSubcommand(new NodeDoctorCommand(terminal));
+    }
+}

@@ -1,0 +1,58 @@
+package io.omerta.cli.node;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.omerta.cli.doctor.DoctorCommand;
+import io.omerta.cli.doctor.MachineCheck;
+import io.omerta.cli.doctor.RentingCheck;
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.process.TidyEnd;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.service.NodeExamination;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Looks whether a node could start, without starting it. */
+@Command(
+        name = "doctor",
+        description = "Check a node, running or not, and what it needs; ends with 3 if it could not start.",
+        sortOptions = false)
+final class NodeDoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
+    private final Terminal terminal;
+
+    @Mixin
+    private NodeIdentityOptions node;
+
+    @Option(names = "--json", description = "Print JSON for programs to read.")
+    private boolean json;
+
+    NodeDoctorCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws JsonProcessingException {
+        List<MachineCheck> checks = new ArrayList<>();
+        checks.add(MachineCheck.java(
+                Runtime.version().feature(),
+                System.getProperty("java.vm.version") + ", " + System.getProperty("java.vendor")));
+        for (NodeExamination.Finding finding : NodeExamination.of(node.folder(), node.passphrase())) {
+            boolean good = finding.problem().isEmpty();
+            checks.add(new MachineCheck(
+                    finding.what(),
+                    good ? MachineCheck.Status.OK : MachineCheck.Status.FAIL,
+                    good ? "can be used" : finding.problem(),
+                    ""));
+        }
+        if (checks.stream().noneMatch(check -> check.status() == MachineCheck.Status.FAIL)
+                && NodeConfig.read(node.folder().config()).get(ConfigKey.MACHINES) == ConfigKey.MachineKind.QEMU) {
+            checks.addAll(RentingCheck.checks(terminal, node.folder()));
+        }
+        return DoctorCommand.report(terminal, checks, json);
+    }
+}

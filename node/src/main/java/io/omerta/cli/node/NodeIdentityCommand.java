@@ -1,0 +1,37 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import java.security.SecureRandom;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Makes the identity of a node that is made later. */
+@Command(
+        name = "identity",
+        description =
+                "Make an identity for a node that does not exist yet, so that a network can be founded that gives it money;"
+                        + " \"omerta node join\" makes the node.",
+        sortOptions = false)
+final class NodeIdentityCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private NodeIdentityOptions node;
+
+    NodeIdentityCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        terminal.out()
+                .println("peer: "
+                        + node.folder()
+                                .prepare(node.newPassphrase(), new SecureRandom())
+                                .toHex());
+        return CliExit.HELD.code();
+    }
+}

@@ -1,0 +1,115 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Makes a node and a network of its own. */
+@Command(
+        name = "init",
+        description = "Make a node with a new identity, the first one of a new network.",
+        sortOptions = false)
+final class NodeInitCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private NodeIdentityOptions node;
+
+    @Option(
+            names = "--money",
+            paramLabel = "AMOUNT",
+            defaultValue = "1000000",
+            description =
+                    "Credits that this node begins with (default: ${DEFAULT-VALUE}). There is never more money in the"
+                            + " network than its founders have.")
+    private String money = "";
+
+    @Option(
+            names = "--founder",
+            paramLabel = "PEER=AMOUNT",
+            description =
+                    "Another founder and what it has, by the key that \"omerta node identity\" prints on its computer;"
+                            + " may be given several times.")
+    private List<String> founders = new ArrayList<>();
+
+    NodeInitCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        TreeMap<PeerId, Long> accounts = new TreeMap<>();
+        founders.forEach(founder -> add("--founder", founder, accounts));
+        long own = micros("--money", money);
+        SecureRandom random = new SecureRandom();
+        byte[] network = new byte[NetworkKey.BYTES];
+        random.nextBytes(network);
+        try {
+            NetworkTerms.founded(accounts);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(String.valueOf(e.getMessage()), e);
+        }
+        PeerId made = node.folder().make(new NetworkKey(network), node.newPassphrase(), List.of(), self -> {
+            if (own > 0) {
+                accounts.putIfAbsent(self, own);
+            }
+            return NetworkTerms.founded(accounts);
+        });
+        tell(terminal, node.folder(), made);
+        long all = accounts.values().stream().mapToLong(Long::longValue).sum();
+        terminal.out()
+                .println(
+                        all == 0
+                                ? "money: none, so that nothing can be rented for money in this network"
+                                : "money: " + Amount.text(accounts.getOrDefault(made, 0L)) + " credits of "
+                                        + Amount.text(all) + " in the network; \"omerta node pay\" gives others some");
+        return CliExit.HELD.code();
+    }
+
+    /** Reads PEER=AMOUNT. */
+    static void add(String what, String founder, Map<PeerId, Long> accounts) {
+        int equals = founder.indexOf('=');
+        String key = equals < 0 ? "" : founder.substring(0, equals).strip();
+        if (!key.matches("[0-9a-fA-F]{64}")) {
+            throw new InvalidInputException(what
+                    + " is written PEER=AMOUNT, with the 64 digits of the peer's key, but was \"" + founder + "\"");
+        }
+        PeerId peer = PeerId.of(HexFormat.of().parseHex(key));
+        if (accounts.put(peer, micros(what, founder.substring(equals + 1))) != null) {
+            throw new InvalidInputException(what + " names " + key + " twice");
+        }
+    }
+
+    private static long micros(String option, String text) {
+        try {
+            return Amount.micros(text);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(option + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Says who a new node is. */
+    static void tell(Terminal terminal, NodeFolder folder, PeerId made) {
+        terminal.out().println("peer: " + made.toHex());
+        terminal.out().println("short id: " + ShortPeerId.of(made).hex());
+        terminal.out().println("network: " + folder.network().networkId());
+        terminal.out().println("configuration: " + folder.config());
+    }
+}

@@ -1,0 +1,43 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.identity.Invite;
+import io.omerta.node.identity.InviteLink;
+import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.service.AgreedTerms;
+import io.omerta.protocol.wire.PeerId;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Makes a node that belongs to the network of an invite. */
+@Command(
+        name = "join",
+        description = "Make a node with a new identity in the network of an invite.",
+        sortOptions = false)
+final class NodeJoinCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Parameters(index = "0", paramLabel = "INVITE", description = "The invite, omerta://join/...")
+    private String invite = "";
+
+    @Mixin
+    private NodeIdentityOptions node;
+
+    NodeJoinCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        Invite read = InviteLink.parse(invite, Instant.now());
+        NetworkTerms terms = AgreedTerms.of(read);
+        PeerId made = node.folder().make(read.key(), node.newPassphrase(), read.bootstrap(), self -> terms);
+        NodeInitCommand.tell(terminal, node.folder(), made);
+        return CliExit.HELD.code();
+    }
+}

@@ -1,0 +1,64 @@
+package io.omerta.cli.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.cli.machine.StopNotice;
+import io.omerta.cli.options.MachineDeskOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.cli.terminal.TextTable;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.PeerNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lists what a node rents out. */
+@Command(
+        name = "machines",
+        description = "Show which machines run here, for whom and since when, and what could not be removed.",
+        sortOptions = false)
+final class NodeMachinesCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private MachineDeskOptions desk;
+
+    @Option(names = "--json", description = "Print JSON for programs to read.")
+    private boolean json;
+
+    NodeMachinesCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        JsonNode answer = desk.ask(DeskClient.command("rented_out"));
+        if (json) {
+            terminal.out().println(answer.toPrettyString());
+            return CliExit.HELD.code();
+        }
+        PeerNames names = desk.folder().names();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("session", "state", "consumer", "cpus", "MiB", "for"));
+        for (JsonNode machine : answer.path("machines")) {
+            rows.add(List.of(
+                    machine.path("session").asText().substring(0, 12),
+                    machine.path("state").asText(),
+                    names.text(machine.path("consumer").asText()),
+                    machine.path("cpus").asText(),
+                    "" + (machine.path("memory_bytes").asLong() >> 20),
+                    StopNotice.age(machine)));
+        }
+        if (rows.size() > 1) {
+            new TextTable(rows, List.of(false, false, false, true, true, true))
+                    .print(terminal.out(), TextTable.widthColumns(terminal));
+        } else {
+            terminal.out().println("no machine is rented out");
+        }
+        answer.path("not_gone").forEach(line -> terminal.out().println(DeskClient.printable(line.asText())));
+        return CliExit.HELD.code();
+    }
+}

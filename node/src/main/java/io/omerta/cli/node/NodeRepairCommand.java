@@ -1,0 +1,36 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.options.NodeFolderOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.service.NodeFolder;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Keeps what is left of a damaged journal. */
+@Command(
+        name = "repair",
+        description = "Keep the intact beginning of a damaged journal; the node asks its neighbours for the rest.",
+        sortOptions = false)
+final class NodeRepairCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private NodeFolderOptions node;
+
+    NodeRepairCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        NodeFolder.Repaired repaired = node.folder().repair();
+        terminal.out().println("entries kept: " + repaired.entries());
+        terminal.out().println("bytes lost: " + repaired.lostBytes());
+        if (repaired.lostBytes() > 0) {
+            terminal.out().println("the damaged file is kept beside the journal; sessions that were open are given up");
+        }
+        return CliExit.HELD.code();
+    }
+}

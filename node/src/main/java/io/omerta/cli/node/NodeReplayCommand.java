@@ -1,0 +1,54 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.recording.Replay;
+import io.omerta.node.service.NodeFolder;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lets a node's machines take again what was recorded. */
+@Command(
+        name = "replay",
+        description = "Let a node's machines take again what it has recorded, and compare; ends with 4 if they differ.",
+        sortOptions = false)
+final class NodeReplayCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private NodeIdentityOptions node;
+
+    @Option(names = "--recording", paramLabel = "FILE", description = "Another recording than the node's newest.")
+    private @Nullable Path recording;
+
+    NodeReplayCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        NodeFolder folder = node.folder();
+        Replay.Result result = folder.replay(
+                recording == null ? folder.recording() : recording,
+                NodeConfig.read(folder.config()),
+                node.passphrase());
+        if (result.difference() == null && result.steps() == 0) {
+            terminal.out()
+                    .println("nothing was compared: the recording holds no input. The node has not begun to act, or its"
+                            + " journal is longer than recording.max_size");
+            return CliExit.INCONCLUSIVE.code();
+        }
+        if (result.difference() == null) {
+            terminal.out().println("identical: " + result.steps() + " inputs, state " + result.state());
+            return CliExit.HELD.code();
+        }
+        terminal.out().println("different at " + result.difference());
+        return CliExit.INTERNAL_ERROR.code();
+    }
+}

@@ -1,0 +1,81 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.identity.BootstrapPeer;
+import io.omerta.node.identity.InviteLink;
+import io.omerta.node.service.NodeBackup;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a node of a copy of it. */
+@Command(
+        name = "restore",
+        description =
+                "Make a node of its backup, or of a folder with its keys; its neighbours give it what is missing.",
+        sortOptions = false)
+final class NodeRestoreCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "BACKUP",
+            description = "What \"omerta node backup\" has written, or a folder with identity.key and network.key.")
+    private Path from = Path.of("");
+
+    @Mixin
+    private NodeIdentityOptions node;
+
+    @Option(
+            names = "--seal-file",
+            paramLabel = "FILE",
+            description = "The first line of this file is what the backup was sealed with.")
+    private @Nullable Path sealFile;
+
+    @Option(names = "--ask", paramLabel = "HOST:PORT", description = "A member to ask; may be given several times.")
+    private List<String> ask = new ArrayList<>();
+
+    @Option(
+            names = "--invite",
+            paramLabel = "INVITE",
+            description = "Of a member: it brings the network's terms, which keys alone lack, and whom to ask.")
+    private @Nullable String invite;
+
+    NodeRestoreCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        List<BootstrapPeer> members =
+                ask.stream().map(NodeRestoreCommand::member).toList();
+        NodeBackup.restore(
+                from.toAbsolutePath(),
+                node.folder(),
+                members,
+                invite == null ? null : InviteLink.parse(invite, Instant.now()),
+                node.passphrase(),
+                NodeIdentityOptions.firstLine(sealFile));
+        terminal.out().println("restored: " + node.folder().root());
+        terminal.out().println("start it only if the original does not run any more");
+        return CliExit.HELD.code();
+    }
+
+    private static BootstrapPeer member(String text) {
+        try {
+            return BootstrapPeer.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException("--ask: " + e.getMessage(), e);
+        }
+    }
+}

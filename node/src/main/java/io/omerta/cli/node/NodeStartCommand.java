@@ -1,0 +1,94 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.process.LibraryLogging;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.ConfigKey.LogLevel;
+import io.omerta.node.config.InvalidConfigException;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.host.HostClock;
+import io.omerta.node.identity.InvalidIdentityException;
+import io.omerta.node.ops.EventLog;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.node.service.NodeRefusedException;
+import io.omerta.node.service.RunningNode;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import sun.misc.Signal;
+
+/** Runs a node until it is stopped. */
+@Command(
+        name = "start",
+        description = "Run a node until \"omerta node stop\" or a signal; its log goes to standard error.",
+        sortOptions = false)
+final class NodeStartCommand implements Callable<Integer> {
+    /** Of a stack trace, in one line of the log. */
+    private static final int FRAMES = 12;
+
+    private final Terminal terminal;
+
+    @Mixin
+    private NodeIdentityOptions node;
+
+    NodeStartCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        NodeFolder folder = node.folder();
+        NodeConfig config = NodeConfig.read(folder.config());
+        EventLog log = new EventLog(
+                terminal.err().stream(), config.get(ConfigKey.LOG_LEVEL), config.get(ConfigKey.LOG_FORMAT));
+        LibraryLogging.into(log::warn);
+        try {
+            return run(folder, config, log);
+        } catch (NodeRefusedException e) {
+            log.log(LogLevel.ERROR, String.valueOf(e.getMessage()));
+            return (e.isPassing() ? CliExit.TRY_AGAIN : CliExit.INVALID_INPUT).code();
+        } catch (InvalidIdentityException | InvalidConfigException | InvalidInputException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            log.log(
+                    LogLevel.ERROR,
+                    "a fault of the program, worth a report",
+                    "what",
+                    cause.toString(),
+                    "where",
+                    Arrays.stream(cause.getStackTrace())
+                            .limit(FRAMES)
+                            .map(StackTraceElement::toString)
+                            .collect(Collectors.joining(" < ")));
+            return CliExit.INTERNAL_ERROR.code();
+        }
+    }
+
+    private int run(NodeFolder folder, NodeConfig config, EventLog log) throws InterruptedException {
+        try (RunningNode running =
+                RunningNode.start(new RunningNode.Start(folder, config, node.passphrase(), HostClock.system(), log))) {
+            Thread onSignal = new Thread(running::close, "stop");
+            Runtime.getRuntime().addShutdownHook(onSignal);
+            Signal.handle(new Signal("HUP"), signal -> reload(running, log));
+            running.awaitEnd();
+            running.close();
+            Runtime.getRuntime().removeShutdownHook(onSignal);
+        }
+        return CliExit.HELD.code();
+    }
+
+    private static void reload(RunningNode running, EventLog log) {
+        try {
+            running.reload();
+        } catch (InvalidConfigException e) {
+            log.warn("not reloaded", "because", String.valueOf(e.getMessage()));
+        }
+    }
+}

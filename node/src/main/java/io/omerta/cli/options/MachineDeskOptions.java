@@ -1,0 +1,75 @@
+package io.omerta.cli.options;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.node.service.NodeRefusedException;
+import java.io.IOException;
+import java.util.function.Consumer;
+import picocli.CommandLine.Mixin;
+
+/** Which node rents, and a way to ask it. */
+public final class MachineDeskOptions {
+    @Mixin
+    private NodeFolderOptions node;
+
+    public NodeFolder folder() {
+        return node.folder();
+    }
+
+    public JsonNode ask(JsonNode command) {
+        return ask(command, line -> {});
+    }
+
+    /**
+     * Has a command carried out by the running node.
+     *
+     * @param say takes a line for each step
+     */
+    JsonNode ask(JsonNode command, Consumer<String> say) {
+        return withClient(client -> client.ask(command, say));
+    }
+
+    /** What is done with a machine that is lent. */
+    public interface Use {
+        /** Gives the exit code. */
+        int of(JsonNode machine) throws InterruptedException;
+    }
+
+    /** Rents a machine which the node gives back after its use, or when this program ends in whatever way, unless it is kept. */
+    public int borrow(ObjectNode request, Consumer<String> say, Use use) throws InterruptedException {
+        return withClient(client -> use.of(client.borrow(request, say)));
+    }
+
+    /** Lets a borrowed machine outlast this program. */
+    public void keep(JsonNode machine) {
+        JsonNode unused = withClient(client -> client.keep(machine));
+    }
+
+    private interface Talk<T, E extends Exception> {
+        T with(DeskClient client) throws IOException, E;
+    }
+
+    private <T, E extends Exception> T withClient(Talk<T, E> talk) throws E {
+        folder().requireNode();
+        DeskClient client;
+        try {
+            client = DeskClient.open(folder().machineSocket());
+        } catch (IOException e) {
+            throw new NodeRefusedException(
+                    folder().isInUse()
+                            ? "the node does not act yet; \"omerta node status\" says what it waits for"
+                            : "no node runs in " + folder().root() + "; start it with \"omerta node start\"",
+                    e);
+        }
+        try (client) {
+            return talk.with(client);
+        } catch (RentException e) {
+            throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new NodeRefusedException("the node has stopped, or was told to stop", e);
+        }
+    }
+}

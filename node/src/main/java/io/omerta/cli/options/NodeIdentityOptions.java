@@ -1,0 +1,66 @@
+package io.omerta.cli.options;
+
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Which node a command is about, and what its identity is sealed with. */
+public final class NodeIdentityOptions {
+    @Mixin
+    private NodeFolderOptions node;
+
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description = "The first line of this file seals the identity (default: it is not sealed).")
+    private @Nullable Path passphraseFile;
+
+    public NodeFolder folder() {
+        return node.folder();
+    }
+
+    /** Null if the identity is not sealed. */
+    public char @Nullable [] passphrase() {
+        return firstLine(passphraseFile);
+    }
+
+    /** The same for a command that seals the identity if that is not sealed yet. */
+    public char @Nullable [] newPassphrase() {
+        return folder().isSealed() ? passphrase() : sealing(passphraseFile);
+    }
+
+    /** The passphrase in a file, for something that is sealed now; null without one. */
+    public static char @Nullable [] sealing(@Nullable Path file) {
+        char[] passphrase = firstLine(file);
+        if (passphrase != null && passphrase.length == 0) {
+            throw new InvalidInputException(
+                    file + ": its first line is empty, which would seal nothing; write the passphrase there");
+        }
+        return passphrase;
+    }
+
+    /** The passphrase in a file; null without one. */
+    public static char @Nullable [] firstLine(@Nullable Path file) {
+        if (file == null) {
+            return null;
+        }
+        try (BufferedReader lines = Files.newBufferedReader(file)) {
+            return Objects.requireNonNullElse(lines.readLine(), "")
+                    .replaceFirst("^\\uFEFF", "")
+                    .toCharArray();
+        } catch (CharacterCodingException e) {
+            throw new InvalidInputException(file + ": the passphrase is no text in UTF-8; save it as that", e);
+        } catch (IOException e) {
+            throw new InvalidInputException(file + ": the passphrase cannot be read: " + FileTrouble.reason(e), e);
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package io.omerta.cli.options;
+
+import io.omerta.scenarios.load.LostChanges;
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.load.SuiteLoader;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.Warnings;
+import io.omerta.sim.schema.text.NearestMatch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Which scenario, and what is changed in it: the same for every command that takes one. */
+public final class ScenarioOptions {
+    /** Keys in which the command line wins over the one variant that is taken. */
+    private static final List<String> OF_FLAGS = List.of("seed", "replications");
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec command;
+
+    @Parameters(index = "0", paramLabel = "FILE", description = "Scenario file; see \"omerta list\".")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Change a value, such as network.nodes=1000, or add to a list: KEY+=VALUE; may be repeated.")
+    private List<String> changes = new ArrayList<>();
+
+    @Option(
+            names = "--with",
+            paramLabel = "JAR",
+            description =
+                    "Add the workloads, delay laws, overlays, faults, studies and minds of a jar; may be repeated.")
+    private List<Path> plugins = new ArrayList<>();
+
+    @Option(names = "--seed", paramLabel = "N", description = "Seed of the experiment, instead of the scenario's.")
+    private @Nullable String seed;
+
+    @Option(
+            names = "--replications",
+            paramLabel = "N",
+            description = "Number of replications, instead of the scenario's.")
+    private @Nullable String replications;
+
+    @Option(names = "--variant", paramLabel = "NAME", description = "Take this variant of the scenario alone.")
+    private @Nullable String variant;
+
+    /**
+     * For a command that passes over a sweep.
+     *
+     * @throws InvalidInputException if the file, a change or the variant is not valid
+     */
+    public Scenario load() {
+        return loadAndWarn(false, new LostChanges());
+    }
+
+    /**
+     * For a command that runs or checks a sweep.
+     *
+     * @param pointsOnDemand whether it may need only some of the points
+     * @throws InvalidInputException if the file, a change or the variant is not valid
+     */
+    public Scenario loadWithSweep(boolean pointsOnDemand) {
+        LostChanges lost = new LostChanges();
+        Scenario scenario = loadAndWarn(pointsOnDemand, lost);
+        if (variant == null) {
+            warn(lost.sentencesOfSweep());
+        }
+        return scenario;
+    }
+
+    /**
+     * With further changes, as {@code --set} takes them.
+     *
+     * @throws InvalidInputException if the file, a change or the variant is not valid
+     */
+    public Scenario load(List<String> further) {
+        return load(further, false, new LostChanges());
+    }
+
+    private Scenario loadAndWarn(boolean pointsOnDemand, LostChanges lost) {
+        Scenario scenario = load(List.of(), pointsOnDemand, lost);
+        warn(lost.sentences(variant()));
+        return scenario;
+    }
+
+    private void warn(List<String> sentences) {
+        for (String sentence : sentences) {
+            Objects.requireNonNull(command).commandLine().getErr().println(Warnings.note(sentence));
+        }
+    }
+
+    private Scenario load(List<String> further, boolean pointsOnDemand, LostChanges lost) {
+        if (SuiteLoader.isSuite(file)) {
+            throw new InvalidInputException(file + " is a suite of scenarios; run it with: omerta suite " + file);
+        }
+        List<String> changed = overrides();
+        changed.addAll(further);
+        Scenario scenario = ScenarioLoader.load(file, changed, pointsOnDemand, lost);
+        if (variant == null) {
+            return scenario;
+        }
+        List<String> names = scenario.variants().stream().map(Variant::name).toList();
+        int index = names.indexOf(variant);
+        if (index < 0) {
+            throw new InvalidInputException(file + ": unknown variant \"" + variant + "\"; "
+                    + (names.isEmpty() ? "the scenario has no variants" : NearestMatch.hint(variant, names)));
+        }
+        // The command that repeats a replication names its variant, its seed, and that there is one.
+        Variant chosen = scenario.variants().get(index);
+        lost.excuse(OF_FLAGS);
+        List<String> own = changed.stream()
+                .filter(change -> OF_FLAGS.stream()
+                        .anyMatch(key ->
+                                change.startsWith(key + "=") && chosen.changes().containsKey(key)))
+                .map(change -> "variants[" + index + "].set." + change)
+                .toList();
+        if (own.isEmpty()) {
+            return chosen.scenario();
+        }
+        changed.addAll(own);
+        return ScenarioLoader.load(file, changed, pointsOnDemand)
+                .variants()
+                .get(index)
+                .scenario();
+    }
+
+    public Path file() {
+        return file;
+    }
+
+    /** Files that the scenario names are found relative to it. */
+    public Path directory() {
+        return file.resolveSibling("");
+    }
+
+    /** Name of the chosen variant, or "". */
+    public String variant() {
+        return variant == null ? "" : variant;
+    }
+
+    /** The flags come last: they win over --set. */
+    private List<String> overrides() {
+        List<String> all = new ArrayList<>();
+        for (Path plugin : plugins) {
+            all.add("plugins+=\"" + fromScenario(plugin).replace("\\", "\\\\").replace("\"", "\\\"") + "\"");
+        }
+        all.addAll(changes);
+        if (seed != null) {
+            all.add("seed=" + seed);
+        }
+        if (replications != null) {
+            all.add("replications=" + replications);
+        }
+        return all;
+    }
+
+    /** The way from the scenario to a plug-in, which stays the same where both are moved; its whole path if there is none. */
+    private String fromScenario(Path plugin) {
+        Path whole = plugin.toAbsolutePath();
+        try {
+            Path way = directory().toAbsolutePath().normalize().relativize(whole.normalize());
+            if (Files.isSameFile(directory().resolve(way).toRealPath(), whole)) { // a link may lead elsewhere
+                return way.toString().isEmpty() ? "." : way.toString();
+            }
+            return whole.toString();
+        } catch (IOException | IllegalArgumentException noWay) {
+            return whole.toString();
+        }
+    }
+
+    public RunCommandLine commandLine(List<String> arguments) {
+        return new RunCommandLine(arguments, file.toString(), variant(), overrides());
+    }
+}

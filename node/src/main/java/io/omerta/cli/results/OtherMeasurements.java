@@ -1,0 +1,46 @@
+package io.omerta.cli.results;
+
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.sim.record.Metric;
+import io.omerta.sim.record.RunResult;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Equal traces say that the same happened, not that the same was measured: a warm-up or a formula is in no event. */
+final class OtherMeasurements {
+    private static final int NAMED_MAX = 3;
+
+    private OtherMeasurements() {}
+
+    /** Names the metrics of both runs that differ in a replication that both have; nothing if a result is not known. */
+    static void print(Terminal terminal, @Nullable RunResult one, @Nullable RunResult two) {
+        if (one == null || two == null) {
+            return;
+        }
+        Map<String, Metric> theirs = new LinkedHashMap<>();
+        two.metrics().forEach(metric -> theirs.put(metric.name(), metric));
+        List<String> names = one.metrics().stream()
+                .filter(metric -> differs(metric, theirs.get(metric.name())))
+                .map(Metric::name)
+                .toList();
+        if (!names.isEmpty()) {
+            terminal.out()
+                    .println("the events are the same, but not what was measured: "
+                            + String.join(", ", names.subList(0, Math.min(NAMED_MAX, names.size())))
+                            + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more" : ""));
+        }
+    }
+
+    private static boolean differs(Metric mine, @Nullable Metric theirs) {
+        if (theirs == null) {
+            return false;
+        }
+        int both =
+                Math.min(mine.perReplication().size(), theirs.perReplication().size());
+        return !mine.perReplication()
+                .subList(0, both)
+                .equals(theirs.perReplication().subList(0, both));
+    }
+}

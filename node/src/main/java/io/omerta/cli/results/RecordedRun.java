@@ -1,0 +1,109 @@
+package io.omerta.cli.results;
+
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.reports.RunReport;
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.load.yaml.TextFile;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.RunComparison;
+import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.TraceFile;
+import io.omerta.sim.agents.llm.Conversations;
+import io.omerta.sim.record.RunResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run that was recorded in a directory, ready to be run again.
+ *
+ * @param directory the run directory
+ * @param scenarioDirectory where the files are that the scenario names: the run directory, which keeps them; for runs recorded
+ *     by programs that did not, the folder of the scenario file
+ * @param scenario the scenario as it was run
+ * @param recorded what is known of its traces
+ */
+public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scenario, TraceFile.Content recorded) {
+    /** Answers that were recorded are all there is: nobody is asked twice. */
+    private static final List<String> FROM_RECORDINGS = List.of("agents.conversations.mode=replay");
+
+    /**
+     * @throws InvalidInputException if the directory is not that of a run, or files the scenario needs are gone
+     */
+    public static RecordedRun open(Path directory) {
+        TraceFile.Content recorded = TraceFile.read(directory);
+        Path file = directory.resolve("scenario.resolved.yaml");
+        boolean keepsFiles = Files.isDirectory(directory.resolve(RunDirectory.INPUTS));
+        Path home = keepsFiles ? directory : Path.of(recorded.scenarioFile()).resolveSibling("");
+        try {
+            String text = Files.readString(file);
+            Scenario scenario = ScenarioLoader.loadText(file.toString(), text, home, List.of());
+            return new RecordedRun(
+                    directory,
+                    home,
+                    recordsAnswers(scenario)
+                            ? ScenarioLoader.loadText(file.toString(), text, home, FROM_RECORDINGS)
+                            : scenario,
+                    recorded);
+        } catch (NoSuchFileException e) {
+            throw new InvalidInputException(
+                    directory + " is damaged: it has no " + file.getFileName() + "; run the scenario again", e);
+        } catch (IOException e) {
+            throw new InvalidInputException("cannot read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static boolean recordsAnswers(Scenario scenario) {
+        return scenario.subject() instanceof Subject.Mesh mesh
+                && mesh.agents().conversations().mode() == Conversations.Mode.RECORD;
+    }
+
+    RunComparison.Side side() {
+        return new RunComparison.Side(directory.toString(), recorded.traces(), scenario::variant);
+    }
+
+    /** What is no longer as it was when the run was recorded, one line each. */
+    public List<String> changes(BuildInfo program) {
+        RunResult result = result();
+        if (result == null) {
+            return List.of("what the run had read is not known: its result.json is missing or damaged");
+        }
+        List<String> changes = new ArrayList<>();
+        Map<String, String> before = result.manifest().inputs();
+        scenario.inputs().stream()
+                .skip(1)
+                .filter(file -> !before.containsValue(file.sha256()))
+                .forEach(file -> changes.add("the file " + file.path() + " has changed"));
+        if (!scenario.inputs().get(0).sha256().equals(sha256(result.resolvedScenario()))) {
+            changes.add("scenario.resolved.yaml in the run's folder has been edited");
+        }
+        BuildInfo then =
+                new BuildInfo("", result.manifest().commit(), result.manifest().dirty());
+        if (!then.commit().equals(program.commit()) || then.dirty() || program.dirty()) {
+            changes.add("the run was recorded by commit " + then.shortCommit() + ", and this program is of "
+                    + program.shortCommit());
+        }
+        return changes;
+    }
+
+    private static String sha256(String text) {
+        return TextFile.ofText(text).sha256();
+    }
+
+    /** What the run has measured; null if that is missing or damaged. */
+    @Nullable
+    RunResult result() {
+        try {
+            return RunReport.read(directory);
+        } catch (IOException | IllegalArgumentException damaged) {
+            return null;
+        }
+    }
+}

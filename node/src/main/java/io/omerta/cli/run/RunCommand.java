@@ -1,0 +1,151 @@
+package io.omerta.cli.run;
+
+import io.omerta.cli.options.ScenarioOptions;
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.process.Interruption;
+import io.omerta.cli.process.ProgramIdentity;
+import io.omerta.cli.process.ResultWriting;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.cli.view.RunView;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.EventExport;
+import io.omerta.scenarios.run.RunContext;
+import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.RunOutcome;
+import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.scenarios.run.ScenarioRun;
+import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.shard.StudyPlan;
+import io.omerta.sim.replication.CancellationToken;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Runs a scenario and writes its report. */
+@Command(name = "run", description = "Run a scenario and write its report.", sortOptions = false)
+public final class RunCommand implements Callable<Integer>, SharedCommand {
+    private final Terminal terminal;
+    private final RunContext.TraceSinks watches;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ScenarioOptions scenarioOptions;
+
+    @Mixin
+    private RunOptions runOptions = new RunOptions();
+
+    @Mixin
+    private StudyOptions studyOptions = new StudyOptions();
+
+    @Option(names = "--events", description = "Keep every event of every replication in events.jsonl.gz.")
+    private boolean events;
+
+    @Option(
+            names = "--view",
+            description =
+                    "Write a page that plays a replication, too: the first in which something was violated, or the first.")
+    private boolean view;
+
+    @Option(names = "--show-config", description = "Print the scenario with every default written out, and end.")
+    private boolean showConfig;
+
+    public RunCommand(Terminal terminal) {
+        this(terminal, variant -> ScenarioReplication.UNWATCHED);
+    }
+
+    /** @param watches see the traces when they are not exported */
+    RunCommand(Terminal terminal, RunContext.TraceSinks watches) {
+        this.terminal = terminal;
+        this.watches = watches;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Scenario scenario = scenarioOptions.load();
+        if (showConfig) {
+            terminal.out().stream().print(scenario.resolvedYaml());
+            return CliExit.HELD.code();
+        }
+        UnmeasuredMetric.refuse(scenario);
+        List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
+        SharedStudy study = SharedStudy.of(
+                scenario.name(), scenarioOptions.file().toString(), scenario, StudyPlan.of(List.of(scenario)));
+        CliExit part = studyOptions.runPart(
+                terminal,
+                runOptions,
+                events ? study.withEventsOf(scenario) : study,
+                arguments,
+                scenarioOptions.commandLine(arguments));
+        if (part != null) {
+            return part.code();
+        }
+        try (Interruption interruption = new Interruption(terminal)) {
+            return run(scenario, interruption.token()).code();
+        }
+    }
+
+    @Override
+    public StudyOptions studyOptions() {
+        return studyOptions;
+    }
+
+    private CliExit run(Scenario scenario, CancellationToken cancellation) throws Exception {
+        BuildInfo build = BuildInfo.ofProcess();
+        RunDirectory directory = RunDirectory.prepare(
+                runOptions.out(), scenario, scenarioOptions.variant() + " " + ProgramIdentity.of(build));
+        try {
+            EventExport export = events ? new EventExport(directory.draft(), scenario) : null;
+            RunOutcome outcome = run(scenario, build, cancellation, export);
+            if (outcome.traces().isEmpty()) {
+                return RunOptions.nothing(terminal);
+            }
+            directory.changedInputs().forEach(file -> terminal.err()
+                    .println("warning: " + file + " was changed while the run went on; the run has used what was in"
+                            + " it before"));
+            Path finished;
+            try (ResultWriting writing =
+                    new ResultWriting(terminal.err()::println, outcome.traces().size())) {
+                if (export != null) {
+                    export.join(outcome.traces(), studyOptions.known());
+                }
+                finished = directory.finish(outcome, scenarioOptions.file().toString());
+            }
+            CliExit exit = runOptions.finish(terminal, outcome.result(), finished);
+            if (view) {
+                new RunView(finished, "", -1).write(terminal, false);
+            }
+            return exit;
+        } finally {
+            directory.discard();
+        }
+    }
+
+    private RunOutcome run(
+            Scenario scenario, BuildInfo build, CancellationToken cancellation, @Nullable EventExport export) {
+        List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
+        try (ProgressLine progress = new ProgressLine(terminal)) {
+            return ScenarioRun.runChecked(
+                    scenario,
+                    runOptions
+                            .context(
+                                    scenarioOptions.commandLine(arguments),
+                                    build,
+                                    progress,
+                                    UnaryOperator.identity(),
+                                    cancellation,
+                                    SwarmNotice.before(export == null ? watches : export, scenario, progress))
+                            .with(studyOptions.known()));
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.omerta.cli.run;
+
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.process.ProgramIdentity;
+import io.omerta.cli.process.ResultWriting;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.data.RunData;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Suite;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.RunOutcome;
+import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.scenarios.run.ScenarioRun;
+import io.omerta.scenarios.suite.SuiteReport.Member;
+import io.omerta.sim.replication.CancellationToken;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs scenarios one after the other, each with a report of its own.
+ *
+ * @param studyOptions which replications are run by other processes
+ * @param arguments the command line
+ * @param overrides changes of every scenario, as "dotted.key=value"
+ */
+record ScenarioSeries(
+        Terminal terminal,
+        RunOptions runOptions,
+        StudyOptions studyOptions,
+        List<String> arguments,
+        List<String> overrides,
+        BuildInfo build) {
+    /** A scenario and the file that it was read from. */
+    record Item(Path file, Scenario scenario) {}
+
+    /**
+     * Runs a part of their replications if that is what was asked for.
+     *
+     * @param name of the suite
+     * @param asked the file or folder that the command names
+     * @return how the command ends, or null if it goes on as usual
+     */
+    @Nullable
+    CliExit runPart(String name, Path asked, List<Item> items) {
+        return studyOptions.runPart(
+                terminal,
+                runOptions,
+                SharedStudy.of(name, asked, items.stream().map(Item::scenario).toList()),
+                arguments,
+                new RunCommandLine(arguments, asked.toString(), "", overrides));
+    }
+
+    /** Makes room for their summary, beside those of other scenarios or programs: one of them may be the baseline. */
+    RunDirectory prepare(Suite suite, List<Item> items) {
+        StringBuilder label = new StringBuilder(ProgramIdentity.of(build));
+        items.forEach(item -> label.append(RunDirectory.identity(item.scenario())));
+        return RunDirectory.prepare(runOptions.out(), suite, label.toString());
+    }
+
+    /**
+     * Runs them until the end or an interruption.
+     *
+     * @param ended told of each that gave a result, with its place in the list, before the next begins
+     * @return those that gave a result, in order
+     */
+    List<Member> run(List<Item> items, CancellationToken cancellation, BiConsumer<Integer, Member> ended) {
+        List<Member> members = new ArrayList<>();
+        String program = ProgramIdentity.of(build);
+        try (ProgressLine progress = new ProgressLine(terminal)) {
+            for (int i = 0; i < items.size() && !cancellation.isCancelled(); i++) {
+                String place = (i + 1) + "/" + items.size() + " ";
+                Member member = run(items.get(i), place, program, cancellation, progress);
+                if (member != null) {
+                    members.add(member);
+                    progress.close();
+                    ended.accept(i, member);
+                }
+            }
+        }
+        return members;
+    }
+
+    /** What programs read of all of them. */
+    static RunData data(List<Member> members) {
+        return RunData.of(
+                members.stream().map(member -> member.outcome().data()).toList());
+    }
+
+    /** Runs one scenario and writes its own report; null if it was interrupted before a replication had finished. */
+    private @Nullable Member run(
+            Item item, String place, String program, CancellationToken cancellation, ProgressLine progress) {
+        RunDirectory directory = RunDirectory.prepare(runOptions.out(), item.scenario(), program);
+        try {
+            RunOutcome outcome = ScenarioRun.run(
+                    item.scenario(),
+                    runOptions
+                            .context(
+                                    commandLine(item),
+                                    build,
+                                    progress,
+                                    told -> place + item.scenario().name() + ": " + told,
+                                    cancellation,
+                                    variant -> ScenarioReplication.UNWATCHED)
+                            .with(studyOptions.known()));
+            if (outcome.traces().isEmpty()) {
+                return null;
+            }
+            try (ResultWriting writing =
+                    new ResultWriting(progress::println, outcome.traces().size())) {
+                return new Member(
+                        outcome.summary(), directory.finish(outcome, item.file().toString()));
+            }
+        } finally {
+            directory.discard();
+        }
+    }
+
+    /** The command that runs one of them alone. */
+    RunCommandLine commandLine(Item item) {
+        return new RunCommandLine(arguments, item.file().toString(), "", overrides);
+    }
+}

@@ -1,0 +1,263 @@
+package io.omerta.cli.run;
+
+import io.omerta.cli.options.ScenarioOptions;
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.process.Interruption;
+import io.omerta.cli.process.ProgramIdentity;
+import io.omerta.cli.process.ResultWriting;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.InconclusiveRun;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.RunOutcome;
+import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.scenarios.run.ScenarioRun;
+import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.search.OtherViolations;
+import io.omerta.scenarios.search.SearchReport;
+import io.omerta.scenarios.search.SearchTries;
+import io.omerta.scenarios.search.SecondLook;
+import io.omerta.sim.agents.search.Search;
+import io.omerta.sim.agents.search.Search.Found;
+import io.omerta.sim.agents.search.Search.Trial;
+import io.omerta.sim.agents.search.SearchSpec;
+import io.omerta.sim.record.Metric;
+import io.omerta.sim.record.RunResult;
+import io.omerta.sim.replication.CancellationToken;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Looks for the settings under which a scenario comes out best, or worst, and runs it with them. */
+@Command(
+        name = "search",
+        description =
+                "Find the settings of a scenario's \"agents.search\" that serve its objective best, and run it with them.",
+        sortOptions = false)
+public final class SearchCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ScenarioOptions scenarioOptions;
+
+    @Mixin
+    private RunOptions runOptions = new RunOptions();
+
+    public SearchCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Scenario scenario = scenarioOptions.load();
+        SearchSpec search =
+                scenario.subject() instanceof Subject.Mesh mesh ? mesh.agents().search() : null;
+        if (search == null || !scenario.variants().isEmpty()) {
+            throw new InvalidInputException(scenarioOptions.file()
+                    + (search == null
+                            ? ": the scenario has nothing to search for; see: omerta explain agents.search"
+                            : ": a search is for one variant; choose it with --variant NAME"));
+        }
+        UnmeasuredMetric.refuse(
+                scenario,
+                search.objectives().stream().map(SearchSpec.Objective::metric).toList(),
+                "\"agents.search\"");
+        refuseImpossible(search);
+        try (Interruption interruption = new Interruption(terminal)) {
+            return run(scenario, search, interruption.token()).code();
+        }
+    }
+
+    /** Every value by itself, before time is spent on any. */
+    private void refuseImpossible(SearchSpec search) {
+        for (SearchSpec.Setting setting : search.settings()) {
+            setting.values().forEach(value -> scenarioOptions.load(List.of(setting.key() + "=" + value)));
+        }
+    }
+
+    /** The values that a search begins with, where the scenario has others. */
+    private Map<String, String> beginning(Scenario scenario, SearchSpec search) {
+        Map<String, String> beginning = new LinkedHashMap<>();
+        for (SearchSpec.Setting setting : search.settings()) {
+            String first = setting.values().get(0);
+            Scenario changed = scenarioOptions.load(List.of(setting.key() + "=" + first));
+            if (!changed.resolvedYaml().equals(scenario.resolvedYaml())) {
+                beginning.put(setting.key(), first);
+            }
+        }
+        return beginning;
+    }
+
+    private static Map<String, String> from(Map<String, String> beginning, Map<String, String> changes) {
+        Map<String, String> all = new LinkedHashMap<>(beginning);
+        all.putAll(changes);
+        return all;
+    }
+
+    private static Trial from(Map<String, String> beginning, Trial trial) {
+        return new Trial(from(beginning, trial.changes()), trial.metrics(), trial.runs());
+    }
+
+    private CliExit run(Scenario scenario, SearchSpec search, CancellationToken cancellation) throws IOException {
+        SearchTries tries = new SearchTries(search);
+        Map<String, String> beginning = beginning(scenario, search);
+        try (ProgressLine progress = new ProgressLine(terminal)) {
+            Runs runs = new Runs(progress, cancellation);
+            int[] begun = new int[1];
+            Found departures = Search.of(search, scenario.seed(), (departure, repetition) -> {
+                Map<String, String> changes = from(beginning, departure);
+                long seed = scenario.seed() + repetition;
+                List<String> all = overrides(changes);
+                if (repetition > 0) {
+                    all.add("seed=" + seed);
+                }
+                begun[0]++;
+                RunResult result = runs.attempt(all, begun[0] + "/" + search.runs() + " ");
+                if (cancellation.isCancelled()) {
+                    return null; // a run of fewer replications than the others would win by luck
+                }
+                List<Double> metrics = metrics(search, result);
+                tries.add(changes, seed, result, metrics);
+                return metrics;
+            });
+            if (departures == null) {
+                terminal.err().println("interrupted before a run had finished; nothing is written");
+                return CliExit.INTERRUPTED;
+            }
+            Found found = new Found(
+                    departures.trials().stream()
+                            .map(trial -> from(beginning, trial))
+                            .toList(),
+                    from(beginning, departures.best()));
+            SecondLook again = SecondLook.of(
+                    search,
+                    found,
+                    scenario.seed(),
+                    scenario.replications(),
+                    changes -> runs.attempt(overrides(changes), "on new seeds: "));
+            return show(search, found, again, tries, runs);
+        }
+    }
+
+    private static List<String> overrides(Map<String, String> changes) {
+        List<String> overrides = new ArrayList<>();
+        changes.forEach((key, value) -> overrides.add(key + "=" + value));
+        return overrides;
+    }
+
+    /** What the objectives came to in a run; nothing was observed in one without a result. */
+    private static List<Double> metrics(SearchSpec search, @Nullable RunResult result) {
+        return search.objectives().stream()
+                .map(objective -> result == null ? Double.NaN : value(result, objective.metric()))
+                .toList();
+    }
+
+    private static double value(RunResult result, String metric) {
+        return result.metrics().stream()
+                .filter(each -> each.name().equals(metric))
+                .map(Metric::estimate)
+                .findFirst()
+                .orElseThrow()
+                .value();
+    }
+
+    /** The runs of one search. */
+    private final class Runs {
+        private final BuildInfo build = BuildInfo.ofProcess();
+        private final OtherViolations violations = new OtherViolations();
+        private final ProgressLine progress;
+        private final CancellationToken cancellation;
+
+        Runs(ProgressLine progress, CancellationToken cancellation) {
+            this.progress = progress;
+            this.cancellation = cancellation;
+        }
+
+        /** Null if the run came to no result, or was not begun for an interruption. */
+        @Nullable
+        RunResult attempt(List<String> changes, String place) {
+            if (cancellation.isCancelled()) {
+                return null;
+            }
+            try {
+                RunResult result = run(changes, place, cancellation).result();
+                violations.add(result);
+                return result;
+            } catch (InconclusiveRun nothing) {
+                return null;
+            }
+        }
+
+        /** It is not cancelled: all that was tried would be lost with it. */
+        RunOutcome last(List<String> changes) {
+            return run(changes, "", new CancellationToken());
+        }
+
+        private RunOutcome run(List<String> changes, String place, CancellationToken token) {
+            return ScenarioRun.run(
+                    scenarioOptions.load(changes),
+                    runOptions.context(
+                            commandLine(changes),
+                            build,
+                            progress,
+                            told -> place + told,
+                            token,
+                            variant -> ScenarioReplication.UNWATCHED));
+        }
+
+        List<String> warnings(RunResult shown) {
+            List<String> warnings = new ArrayList<>(violations.warnings(shown));
+            if (cancellation.isCancelled()) {
+                warnings.add(Warnings.note("the search was interrupted; this is the best until then"));
+            }
+            return warnings;
+        }
+    }
+
+    /** What runs the scenario alone with some changes. */
+    private RunCommandLine commandLine(List<String> changes) {
+        RunCommandLine whole = scenarioOptions.commandLine(
+                spec.root().commandLine().getParseResult().originalArgs());
+        List<String> overrides = new ArrayList<>(whole.overrides());
+        overrides.addAll(changes);
+        return new RunCommandLine(whole.arguments(), whole.file(), whole.variant(), overrides);
+    }
+
+    /** The scenario with what was found: a run like any other, with the way to it. */
+    private CliExit show(SearchSpec search, Found found, @Nullable SecondLook again, SearchTries tries, Runs runs)
+            throws IOException {
+        List<String> changes = overrides(found.best().changes());
+        RunDirectory directory = RunDirectory.prepare(
+                runOptions.out(),
+                scenarioOptions.load(changes),
+                "search " + scenarioOptions.variant() + " " + ProgramIdentity.of(runs.build));
+        try (ResultWriting writing = new ResultWriting()) {
+            RunOutcome outcome = runs.last(changes);
+            RunOutcome whole = outcome.with(
+                    SearchReport.of(outcome.result(), search, found, again, runs.warnings(outcome.result())));
+            tries.write(directory.draft(), found);
+            Path finished = directory.finish(whole, scenarioOptions.file().toString());
+            return runOptions.finish(terminal, whole.result(), finished);
+        } finally {
+            directory.discard();
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.omerta.cli.run;
+
+import io.omerta.scenarios.load.PluginFolder;
+import io.omerta.scenarios.load.ShippedFiles;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Scenario.InputFile;
+import io.omerta.scenarios.run.KnownReplications;
+import io.omerta.scenarios.shard.StudyPlan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a command is about to run, for those who run parts of it.
+ *
+ * @param name of the folder of its results
+ * @param file that was asked for, as given
+ * @param identity text that is the same only for what gives the same results
+ * @param inputs file to SHA-256, of every file that was read
+ * @param files those of the user, as this process finds them
+ * @param plan its replications
+ * @param watched the scenario whose events are kept as well, or null
+ */
+record SharedStudy(
+        String name,
+        String file,
+        String identity,
+        Map<String, String> inputs,
+        List<String> files,
+        StudyPlan plan,
+        @Nullable Scenario watched) {
+    /** One scenario, at one or at many settings. */
+    static SharedStudy of(String name, String file, Scenario scenario, StudyPlan plan) {
+        return new SharedStudy(
+                name,
+                file,
+                KnownReplications.key(scenario),
+                inputs(List.of(scenario)),
+                files(List.of(scenario)),
+                plan,
+                null);
+    }
+
+    /** The same with every event of a scenario: parts that kept none are no parts of it. */
+    SharedStudy withEventsOf(Scenario scenario) {
+        return new SharedStudy(name, file, identity + " with events", inputs, files, plan, scenario);
+    }
+
+    /**
+     * Several scenarios.
+     *
+     * @param asked their folder, or the file that names them
+     */
+    static SharedStudy of(String name, Path asked, List<Scenario> scenarios) {
+        List<String> keys = new ArrayList<>();
+        scenarios.forEach(scenario -> keys.add(KnownReplications.key(scenario)));
+        List<String> files = new ArrayList<>(files(scenarios));
+        if (Files.isRegularFile(asked)) {
+            files.add(asked.toString());
+        }
+        return new SharedStudy(
+                name,
+                asked.toString(),
+                String.join(" ", keys),
+                inputs(scenarios),
+                files,
+                StudyPlan.of(scenarios),
+                null);
+    }
+
+    private static List<String> files(List<Scenario> scenarios) {
+        Set<String> files = new LinkedHashSet<>();
+        for (Scenario scenario : scenarios) {
+            Path own = Path.of(scenario.inputs().get(0).path());
+            files.add(own.toString());
+            ShippedFiles.others(scenario).stream()
+                    .map(input -> own.resolveSibling(input.path()))
+                    .flatMap(input -> filesOf(input).stream())
+                    .forEach(file -> files.add(file.toString()));
+        }
+        return List.copyOf(files);
+    }
+
+    private static List<Path> filesOf(Path input) {
+        if (!Files.isDirectory(input)) {
+            return List.of(input);
+        }
+        try {
+            return PluginFolder.files(input);
+        } catch (IOException e) {
+            throw new InvalidInputException("cannot read " + input + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static Map<String, String> inputs(List<Scenario> scenarios) {
+        Map<String, String> inputs = new LinkedHashMap<>();
+        for (Scenario scenario : scenarios) {
+            for (InputFile input : scenario.inputs()) {
+                inputs.put(input.path(), input.sha256());
+            }
+        }
+        return inputs;
+    }
+}

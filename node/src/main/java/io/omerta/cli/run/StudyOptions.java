@@ -1,0 +1,160 @@
+package io.omerta.cli.run;
+
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.process.ProgramIdentity;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.run.KnownReplications;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.shard.FoundParts;
+import io.omerta.scenarios.shard.Shard;
+import io.omerta.scenarios.shard.StudyFiles;
+import io.omerta.scenarios.shard.StudyHeader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Where the replications of a study are run: the same for every command whose replications can be spread. */
+final class StudyOptions {
+    /** Says where a cluster's task is expected to write: another program, or other files, would write elsewhere unseen. */
+    static final String FOLDER = "--folder-of-parts";
+
+    /** What says how a study is run, not what it is. */
+    private static final Set<String> VALUED = Set.of(
+            "--out",
+            "--threads",
+            "--shard",
+            "--on",
+            "--shards",
+            "--sbatch",
+            "--image",
+            "--claim",
+            "--pod-memory",
+            FOLDER);
+
+    /** Makes a process that is warm run parts that nobody runs, after its own. */
+    static final String OTHERS = "--and-others";
+
+    private static final Set<String> FLAGS = Set.of("--json", OTHERS);
+
+    @Option(
+            names = "--shard",
+            paramLabel = "K/N",
+            description = "Run this part of all replications alone, such as 3/40, anywhere and as often as you like; "
+                    + "\"omerta merge\" puts the parts together.")
+    private @Nullable String shard;
+
+    @Option(
+            names = OTHERS,
+            description =
+                    "With --shard: go on with parts that nobody runs in the same folder, since a process that is warm"
+                            + " is quicker than a new one.")
+    private boolean others;
+
+    @Option(names = FOLDER, hidden = true)
+    private @Nullable String expected;
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    private @Nullable FoundParts parts;
+
+    /** Takes what parts have found instead of running anything. */
+    void use(FoundParts found) {
+        parts = found;
+    }
+
+    /** Whether replications are run, or were, by other processes than this one. */
+    boolean isShared() {
+        return shard != null || parts != null || cluster.isGiven();
+    }
+
+    /** What need not be run any more. */
+    KnownReplications known() {
+        return parts == null ? KnownReplications.NONE : parts;
+    }
+
+    /**
+     * Runs a part of a study if that is what was asked for.
+     *
+     * @param arguments the command line
+     * @return how the command ends, or null if it goes on as usual
+     */
+    @Nullable
+    CliExit runPart(
+            Terminal terminal,
+            RunOptions runOptions,
+            SharedStudy study,
+            List<String> arguments,
+            RunCommandLine command) {
+        if (parts != null) {
+            requireSame(study, arguments, parts);
+        }
+        cluster.requireEngine();
+        if (others && shard == null) {
+            throw new InvalidInputException(
+                    OTHERS + " goes on after a part; name that with --shard, such as --shard 1/4");
+        }
+        if (shard == null && !cluster.isGiven()) {
+            return null;
+        }
+        if (shard != null && cluster.isGiven()) {
+            throw new InvalidInputException("--shard runs a part here, --on lets a cluster run all: give one of them");
+        }
+        Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard);
+        StudyHeader header = header(study, part, arguments);
+        Path folder = folder(runOptions.out(), study, header);
+        if (shard == null) {
+            if (!cluster.run(terminal, runOptions, study, header, folder)) {
+                return CliExit.INTERRUPTED;
+            }
+            parts = FoundParts.read(List.of(folder));
+            parts.requireAll();
+            return null;
+        }
+        if (expected != null && !String.valueOf(folder.getFileName()).equals(expected)) {
+            throw new InvalidInputException(
+                    "this machine has another program or other files than the one that asked for the"
+                            + " part: here it is " + header.program());
+        }
+        StudyFiles.keep(folder, Path.of(""), study.files());
+        PartRun run = new PartRun(terminal, runOptions, study, command, header, folder);
+        return others ? run.withOthers(part) : run.alone(part);
+    }
+
+    static StudyHeader header(SharedStudy study, Shard part, List<String> arguments) {
+        String program = ProgramIdentity.of(BuildInfo.ofProcess());
+        return new StudyHeader(
+                part,
+                study.name(),
+                program + " " + study.identity(),
+                program,
+                ArgumentList.without(arguments, VALUED, FLAGS),
+                study.file(),
+                Path.of("").toAbsolutePath().toString(),
+                study.inputs(),
+                study.plan().size());
+    }
+
+    /** Parts of different studies never share a folder. */
+    static Path folder(Path out, SharedStudy study, StudyHeader header) {
+        CRC32 checksum = new CRC32();
+        checksum.update(header.identity().getBytes(StandardCharsets.UTF_8));
+        return out.resolve(study.name()).resolve("parts-" + HexFormat.of().toHexDigits((int) checksum.getValue()));
+    }
+
+    private static void requireSame(SharedStudy study, List<String> arguments, FoundParts parts) {
+        StudyHeader own = header(study, Shard.WHOLE, arguments);
+        if (!own.isSameStudy(parts.header())) {
+            throw new InvalidInputException(
+                    "the parts cannot be put together any more: what they belong to " + own.difference(parts.header()));
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.omerta.cli.run;
+
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.process.Interruption;
+import io.omerta.cli.run.ScenarioSeries.Item;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.load.SuiteLoader;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Suite;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.suite.SuiteReport;
+import io.omerta.scenarios.suite.SuiteReport.Member;
+import io.omerta.sim.record.RunResult;
+import io.omerta.sim.replication.CancellationToken;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs several scenarios: the attacks of a folder, or those that a suite file names. */
+@Command(
+        name = "suite",
+        description =
+                "Run the attacks of a folder, each with its defences on and off; or the scenarios that a suite file"
+                        + " names, whose published figures are summed up.",
+        sortOptions = false)
+public final class SuiteCommand implements Callable<Integer>, SharedCommand {
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "PATH",
+            description = "Folder of scenarios with an attack each, such as scenarios/attacks; or a suite file.")
+    private Path path = Path.of("");
+
+    @Option(
+            names = "--replications",
+            paramLabel = "N",
+            description = "Number of replications of each scenario, instead of its own.")
+    private @Nullable String replications;
+
+    @Option(
+            names = "--only",
+            paramLabel = "ID",
+            split = ",",
+            description = "Run these attacks of the folder alone, such as A9,A10.")
+    private List<String> only = new ArrayList<>();
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "PATH",
+            description =
+                    "Say what changed since an earlier run of the folder: its directory of results, or the attacks.json"
+                            + " in it.")
+    private @Nullable Path baseline;
+
+    @Mixin
+    private RunOptions runOptions = new RunOptions();
+
+    @Mixin
+    private StudyOptions studyOptions = new StudyOptions();
+
+    public SuiteCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        ScenarioSeries series = new ScenarioSeries(
+                terminal,
+                runOptions,
+                studyOptions,
+                spec.root().commandLine().getParseResult().originalArgs(),
+                overrides(),
+                BuildInfo.ofProcess());
+        if (Files.notExists(path)) {
+            throw new InvalidInputException(
+                    "there is no folder or suite file " + path + "; the shipped attacks are in scenarios/attacks");
+        }
+        if (Files.isDirectory(path)) {
+            return new AttackSuiteRun(series, path, only, baseline).call().code();
+        }
+        if (!only.isEmpty() || baseline != null) {
+            throw new InvalidInputException((only.isEmpty() ? "--baseline" : "--only")
+                    + " is for a folder of attacks, and " + path + " is none");
+        }
+        Suite suite = SuiteLoader.load(path);
+        List<Item> items = items(suite);
+        CliExit part = series.runPart(suite.name(), path, items);
+        if (part != null) {
+            return part.code();
+        }
+        try (Interruption interruption = new Interruption(terminal)) {
+            return run(suite, items, series, interruption.token()).code();
+        }
+    }
+
+    @Override
+    public StudyOptions studyOptions() {
+        return studyOptions;
+    }
+
+    /** All scenarios, before time is spent on any. */
+    private List<Item> items(Suite suite) {
+        List<Item> items = new ArrayList<>();
+        for (Path file : suite.files()) {
+            if (SuiteLoader.isSuite(file)) {
+                throw new InvalidInputException(path + ": " + file + " is a suite, which cannot be part of another");
+            }
+            Scenario scenario = ScenarioLoader.load(file, overrides());
+            UnmeasuredMetric.refuse(scenario);
+            if (items.stream().anyMatch(item -> item.scenario().name().equals(scenario.name()))) {
+                throw new InvalidInputException(
+                        path + ": two scenarios have the name \"" + scenario.name() + "\"; rename one of them");
+            }
+            items.add(new Item(file, scenario));
+        }
+        return items;
+    }
+
+    private List<String> overrides() {
+        return replications == null ? List.of() : List.of("replications=" + replications);
+    }
+
+    private CliExit run(Suite suite, List<Item> items, ScenarioSeries series, CancellationToken cancellation)
+            throws IOException {
+        RunDirectory directory = series.prepare(suite, items);
+        try {
+            List<Member> members = series.run(items, cancellation, (place, member) -> {});
+            if (members.isEmpty()) {
+                return RunOptions.nothing(terminal);
+            }
+            RunResult result = SuiteReport.of(
+                    suite, members, series.arguments(), RunCommandLine.ofSuite(path.toString(), overrides()));
+            ScenarioSeries.data(members).write(directory.draft());
+            Path finished = directory.finish(result);
+            return runOptions.finish(terminal, result, finished);
+        } finally {
+            directory.discard();
+        }
+    }
+}

@@ -1,0 +1,254 @@
+package io.omerta.cli.run;
+
+import io.omerta.cli.options.ScenarioOptions;
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.process.Interruption;
+import io.omerta.cli.process.ProgramIdentity;
+import io.omerta.cli.process.ResultWriting;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.reports.RunReport;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Sensitivity;
+import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.run.KnownReplications;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.RunContext;
+import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.RunOutcome;
+import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.scenarios.run.ScenarioRun;
+import io.omerta.scenarios.run.TraceHash;
+import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.shard.FoundParts;
+import io.omerta.scenarios.shard.Shard;
+import io.omerta.scenarios.shard.ShardRun;
+import io.omerta.scenarios.shard.StudyPlan;
+import io.omerta.scenarios.sweep.DesignPlan;
+import io.omerta.scenarios.sweep.DesignRun;
+import io.omerta.scenarios.sweep.SweepReport;
+import io.omerta.sim.record.RunResult;
+import io.omerta.sim.replication.CancellationToken;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Runs a scenario at every point of its sweep. */
+@Command(
+        name = "sweep",
+        description = "Run a scenario at every point of its sweep; what has been run before is not run again.",
+        sortOptions = false)
+public final class SweepCommand implements Callable<Integer>, SharedCommand {
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ScenarioOptions scenarioOptions;
+
+    @Mixin
+    private RunOptions runOptions = new RunOptions();
+
+    @Mixin
+    private StudyOptions studyOptions = new StudyOptions();
+
+    private int reused;
+
+    public SweepCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        Scenario scenario = scenarioOptions.loadWithSweep(studyOptions.isShared());
+        Sweep sweep = scenario.sweep();
+        if (sweep == null) {
+            throw new InvalidInputException(scenarioOptions.file()
+                    + ": the scenario has no sweep; add one, see: omerta explain sweep; or run it with: omerta run");
+        }
+        UnmeasuredMetric.refuse(scenario);
+        CliExit part = studyOptions.runPart(
+                terminal, runOptions, study(scenario, sweep), arguments(), scenarioOptions.commandLine(arguments()));
+        if (part != null) {
+            return part.code();
+        }
+        try (Interruption interruption = new Interruption(terminal)) {
+            return run(scenario, sweep, interruption.token()).code();
+        }
+    }
+
+    @Override
+    public StudyOptions studyOptions() {
+        return studyOptions;
+    }
+
+    private SharedStudy study(Scenario scenario, Sweep sweep) {
+        return SharedStudy.of(
+                scenario.name() + "-sweep",
+                scenarioOptions.file().toString(),
+                scenario,
+                sweep.sensitivity() == null ? StudyPlan.ofPoints(sweep.points()) : new DesignPlan(scenario, sweep));
+    }
+
+    private CliExit run(Scenario scenario, Sweep sweep, CancellationToken cancellation) throws IOException {
+        BuildInfo build = BuildInfo.ofProcess();
+        String program = ProgramIdentity.of(build);
+        RunDirectory directory = RunDirectory.prepareSweep(runOptions.out(), scenario, program);
+        try {
+            if (sweep.sensitivity() != null) {
+                return explore(scenario, sweep, sweep.sensitivity(), directory, build, cancellation);
+            }
+            List<RunResult> points = new ArrayList<>();
+            try (ProgressLine progress = new ProgressLine(terminal)) {
+                for (Variant point : sweep.points()) {
+                    String place = (points.size() + 1) + "/" + sweep.points().size() + " " + point.name() + ": ";
+                    RunResult result = cancellation.isCancelled()
+                            ? null
+                            : run(point, place, build, program, cancellation, progress);
+                    if (result == null) {
+                        break;
+                    }
+                    points.add(result);
+                }
+            }
+            if (points.isEmpty()) {
+                return RunOptions.nothing(terminal);
+            }
+            if (reused > 0) {
+                terminal.err()
+                        .println(reused + " of " + sweep.points().size() + " points were not run again: "
+                                + runOptions.out() + " holds their results by this program");
+            }
+            RunResult result = SweepReport.of(scenario, sweep, points, manifest(scenario, points));
+            SweepReport.data(scenario, sweep, points).write(directory.draft());
+            Path finished = directory.finish(result);
+            return runOptions.finish(terminal, result, finished);
+        } finally {
+            directory.discard();
+        }
+    }
+
+    /** Runs a design that tells which settings matter; its points have no reports of their own. */
+    private CliExit explore(
+            Scenario scenario,
+            Sweep sweep,
+            Sensitivity sensitivity,
+            RunDirectory directory,
+            BuildInfo build,
+            CancellationToken cancellation)
+            throws IOException {
+        DesignRun run;
+        try (ProgressLine progress = new ProgressLine(terminal)) {
+            RunContext context = runOptions.context(
+                    scenarioOptions.commandLine(arguments()),
+                    build,
+                    progress,
+                    told -> told,
+                    cancellation,
+                    variant -> ScenarioReplication.UNWATCHED);
+            long startedMillis = context.clock().millis();
+            KnownReplications found = studyOptions.isShared()
+                    ? studyOptions.known()
+                    : all(study(scenario, sweep), directory.lasting(".part"), context);
+            run = DesignRun.of(scenario, sweep, sensitivity, found, startedMillis, context);
+        }
+        run.data().write(directory.draft());
+        return runOptions.finish(terminal, run.result(), directory.finish(run.result()));
+    }
+
+    /** Runs what is missing of a design in one piece. */
+    private KnownReplications all(SharedStudy study, Path file, RunContext context) {
+        ShardRun.run(study.plan(), Shard.WHOLE, StudyOptions.header(study, Shard.WHOLE, arguments()), file, context);
+        return FoundParts.ofPart(file);
+    }
+
+    /** The result of a point: of an earlier run of the same, if there is one by the same program. */
+    private @Nullable RunResult run(
+            Variant point,
+            String place,
+            BuildInfo build,
+            String program,
+            CancellationToken cancellation,
+            ProgressLine progress)
+            throws IOException {
+        Path earlier = RunDirectory.find(runOptions.out(), point.scenario(), program);
+        if (earlier != null) {
+            reused++;
+            return RunReport.read(earlier);
+        }
+        RunDirectory directory = RunDirectory.prepare(runOptions.out(), point.scenario(), program);
+        try {
+            RunOutcome outcome = ScenarioRun.run(
+                    point.scenario(),
+                    runOptions
+                            .context(
+                                    commandLine(point),
+                                    build,
+                                    progress,
+                                    told -> place + told,
+                                    cancellation,
+                                    variant -> ScenarioReplication.UNWATCHED)
+                            .with(studyOptions.known()));
+            if (outcome.traces().isEmpty()) {
+                return null;
+            }
+            try (ResultWriting writing =
+                    new ResultWriting(progress::println, outcome.traces().size())) {
+                directory.finish(outcome, scenarioOptions.file().toString());
+            }
+            return outcome.result();
+        } finally {
+            directory.discard();
+        }
+    }
+
+    /** What runs a point alone. */
+    private RunCommandLine commandLine(Variant point) {
+        RunCommandLine whole = scenarioOptions.commandLine(arguments());
+        List<String> overrides = new ArrayList<>(whole.overrides());
+        overrides.addAll(point.asOverrides());
+        return new RunCommandLine(whole.arguments(), whole.file(), whole.variant(), overrides);
+    }
+
+    private RunResult.Manifest manifest(Scenario scenario, List<RunResult> points) {
+        RunResult.Manifest first = points.get(0).manifest();
+        double seconds = 0;
+        int replications = 0;
+        List<RunResult.ReplicationTrace> traces = new ArrayList<>();
+        for (RunResult point : points) {
+            seconds += point.manifest().wallSeconds();
+            replications += point.manifest().replications();
+            traces.addAll(point.manifest().replicationTraces());
+        }
+        return new RunResult.Manifest(
+                first.commit(),
+                first.dirty(),
+                first.javaVersion(),
+                first.operatingSystem(),
+                first.startedAt(),
+                seconds,
+                scenario.seed(),
+                replications,
+                arguments(),
+                scenarioOptions.commandLine(arguments()).ofSweep(),
+                TraceHash.ofSuite(points),
+                traces,
+                first.dependencies(),
+                first.inputs());
+    }
+
+    private List<String> arguments() {
+        return spec.root().commandLine().getParseResult().originalArgs();
+    }
+}

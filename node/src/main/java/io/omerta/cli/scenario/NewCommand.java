@@ -1,0 +1,60 @@
+package io.omerta.cli.scenario;
+
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Writes the beginning of something of one's own. */
+@Command(
+        name = "new",
+        description = "Write a model of your own that runs, as a beginning: omerta new model NAME.",
+        sortOptions = false)
+public final class NewCommand implements Callable<Integer> {
+    /** What can be begun. */
+    enum What {
+        MODEL
+    }
+
+    private final Terminal terminal;
+
+    @Parameters(index = "0", paramLabel = "model", description = "What to write: a model, the workload of a scenario.")
+    private What what = What.MODEL;
+
+    @Parameters(
+            index = "1",
+            paramLabel = "NAME",
+            description = "Its name in scenarios, such as my-protocol; also the folder that is made.")
+    private String name = "";
+
+    public NewCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*")) {
+            throw new InvalidInputException(
+                    "\"" + name + "\" is no name: use lower-case letters, digits and '-', such as my-protocol");
+        }
+        Path folder = Path.of(name);
+        if (Files.exists(folder)) {
+            throw new InvalidInputException(folder + " exists already; choose another name, or remove it");
+        }
+        NewProject project = new NewProject(name);
+        try {
+            project.write(folder);
+        } catch (IOException e) {
+            throw new InvalidInputException("cannot write to " + folder + ": " + e.getMessage(), e);
+        }
+        terminal.out().println("wrote " + folder.resolve(project.source()) + " and " + folder.resolve("scenario.yaml"));
+        terminal.out().println("run it with: omerta run " + folder.resolve("scenario.yaml"));
+        terminal.out().println("pom.xml builds and tests a jar of it, for those who want one");
+        return CliExit.HELD.code();
+    }
+}

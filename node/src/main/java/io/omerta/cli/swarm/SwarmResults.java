@@ -1,0 +1,248 @@
+package io.omerta.cli.swarm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.cli.options.MachineDeskOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.NodeRefusedException;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Follows a job and brings out what its tasks have written, in their order. */
+final class SwarmResults {
+    private static final long POLL_MILLIS = 300;
+    private static final long RESTART_MILLIS_MAX = 120_000;
+    private static final int NAMED_MAX = 20;
+
+    private final Terminal terminal;
+    private final MachineDeskOptions desk;
+    private final @Nullable Path out;
+    private final NavigableMap<Integer, JsonNode> ends = new TreeMap<>();
+    private long lines;
+    private int printed;
+
+    /** @param out folder for the results; null if they are printed */
+    SwarmResults(Terminal terminal, MachineDeskOptions desk, @Nullable Path out) {
+        this.terminal = terminal;
+        this.desk = desk;
+        this.out = out;
+        if (out != null) {
+            try {
+                Files.createDirectories(out);
+            } catch (IOException e) {
+                throw new InvalidInputException("--out: " + out + " is no folder, and none can be made there");
+            }
+        }
+    }
+
+    /** Asks again while the node starts anew: the job goes on then. */
+    private JsonNode look(String id) throws InterruptedException {
+        long waited = 0;
+        while (true) {
+            try {
+                return desk.ask(DeskClient.command("swarm_view")
+                        .put("id", id)
+                        .put("ends", ends.size())
+                        .put("lines", lines));
+            } catch (NodeRefusedException e) {
+                if (!(e.getCause() instanceof IOException)) {
+                    throw e; // it has answered
+                }
+                if (waited == 0) {
+                    terminal.err().println("the node does not answer; the job goes on when it does again");
+                }
+                if (waited > RESTART_MILLIS_MAX) {
+                    throw e;
+                }
+                Thread.sleep(1_000);
+                waited += 1_000;
+                lines = 0; // it counts them anew
+            }
+        }
+    }
+
+    private void take(JsonNode view, ProgressLine progress) {
+        view.path("lines").forEach(line -> progress.println(DeskClient.printable(line.asText())));
+        lines = view.path("lines_ever").asLong();
+        view.path("ends").forEach(end -> ends.put(end.path("task").asInt(), end));
+        String waitingFor = view.path("waiting_for").asText();
+        int coming = view.path("machines_coming").asInt();
+        progress.update(() -> ends.size() + " of " + view.path("tasks").asInt() + " tasks done, "
+                + view.path("running").asInt() + " begun on "
+                + view.path("machines").asInt() + " machines"
+                + (coming == 0 ? "" : ", " + coming + " more on their way")
+                + (waitingFor.isEmpty() ? "" : "; " + waitingFor));
+    }
+
+    /** Waits until the machines have all that is to be done; gives false if the job is ended before. */
+    boolean awaitDeparture(String id) throws InterruptedException {
+        try (ProgressLine progress = new ProgressLine(terminal)) {
+            while (true) {
+                JsonNode view = look(id);
+                take(view, progress);
+                String state = view.path("state").asText();
+                // A node that was not restarted since an upgrade tells only the second.
+                if (!state.equals("running")
+                        || view.path("handed_over").asBoolean()
+                        || view.path("goes_on_alone").asBoolean()) {
+                    return !state.equals("ended");
+                }
+                Thread.sleep(POLL_MILLIS);
+            }
+        }
+    }
+
+    /** How many tasks of a job have brought a result, by a view that has all ends. */
+    static int done(JsonNode view) {
+        int done = 0;
+        for (JsonNode end : view.path("ends")) {
+            done += hasResult(end) ? 1 : 0;
+        }
+        return done;
+    }
+
+    /** Waits for the end of a job; gives how it stands then. */
+    JsonNode follow(String id) throws InterruptedException {
+        JsonNode view;
+        try (ProgressLine progress = new ProgressLine(terminal)) {
+            while (true) {
+                view = look(id);
+                take(view, progress);
+                boolean isOver = !view.path("state").asText().equals("running");
+                bringOut(Path.of(view.path("results").asText()), isOver, progress);
+                if (isOver) {
+                    break;
+                }
+                Thread.sleep(POLL_MILLIS);
+            }
+        }
+        return view;
+    }
+
+    /** What comes later waits for what comes first, as long as that may still come. */
+    private void bringOut(Path results, boolean isOver, ProgressLine progress) {
+        for (; ends.containsKey(printed) || (isOver && ends.higherKey(printed) != null); printed++) {
+            if (hasResult(ends.get(printed))) {
+                progress.close();
+                try {
+                    bringOut(results, printed);
+                } catch (IOException e) {
+                    throw new InvalidInputException("the results of task " + printed + " cannot be written: "
+                            + e.getMessage() + "; they stay in " + results);
+                }
+            }
+        }
+    }
+
+    private void bringOut(Path results, int task) throws IOException {
+        for (String kind : List.of(".out", ".err")) {
+            Path file = results.resolve(task + kind);
+            if (out != null) {
+                Files.copy(file, out.resolve(task + kind), StandardCopyOption.REPLACE_EXISTING);
+            } else {
+                PrintStream stream = (kind.equals(".out") ? terminal.out() : terminal.err()).stream();
+                Files.copy(file, stream);
+                if (stream.checkError()) {
+                    throw new IOException("the disk of the output is full, or nobody reads it");
+                }
+            }
+        }
+    }
+
+    /** Says what came of a job; gives the exit code for all of it. */
+    int conclude(JsonNode view) {
+        List<String> failed = new ArrayList<>();
+        List<String> twice = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
+        for (int task = 0; task < view.path("tasks").asInt(); task++) {
+            JsonNode end = ends.get(task);
+            if (end == null || end.path("given_up").asBoolean()) {
+                missing.add("" + task);
+            } else if (end.path("exit_code").asInt() != 0) {
+                failed.add(task + " (exit code " + end.path("exit_code").asInt() + ")");
+            }
+            if (end != null && end.path("begun").asInt() > 1) {
+                twice.add("" + task);
+            }
+        }
+        writeTable();
+        tell(failed, "failed");
+        tell(leftOver(), "have files in " + out + " from an earlier job, and none from this one");
+        tell(missing, "brought no result");
+        tell(twice, "may have run more than once, since a machine was lost that had begun them");
+        terminal.err()
+                .println(view.path("tasks").asInt() - missing.size() + " of "
+                        + view.path("tasks").asInt() + " tasks done, for at most "
+                        + view.path("credits_at_most").asText() + " credits");
+        return (!missing.isEmpty() ? CliExit.INCONCLUSIVE : !failed.isEmpty() ? CliExit.VIOLATED : CliExit.HELD).code();
+    }
+
+    /** Whoever reads all files of the folder takes them for results. */
+    private List<String> leftOver() {
+        if (out == null) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(out)) {
+            return files.map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> name.matches("[0-9]{1,9}\\.out"))
+                    .map(name -> Integer.valueOf(name.substring(0, name.indexOf('.'))))
+                    .filter(task -> !hasResult(ends.get(task)))
+                    .sorted()
+                    .map(String::valueOf)
+                    .toList();
+        } catch (IOException e) {
+            throw new InvalidInputException(out + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static boolean hasResult(@Nullable JsonNode end) {
+        return end != null && !end.path("given_up").asBoolean();
+    }
+
+    private void tell(List<String> tasks, String what) {
+        if (!tasks.isEmpty()) {
+            terminal.err()
+                    .println("tasks that " + what + ": "
+                            + String.join(", ", tasks.subList(0, Math.min(NAMED_MAX, tasks.size())))
+                            + (tasks.size() > NAMED_MAX ? " and " + (tasks.size() - NAMED_MAX) + " more" : ""));
+        }
+    }
+
+    private void writeTable() {
+        if (out == null) {
+            return;
+        }
+        StringBuilder table = new StringBuilder("task,exit_code,seconds,begun,machine\n");
+        ends.forEach((task, end) -> table.append(task)
+                .append(',')
+                .append(
+                        end.path("given_up").asBoolean()
+                                ? ""
+                                : end.path("exit_code").asText())
+                .append(',')
+                .append(end.path("seconds").asText())
+                .append(',')
+                .append(end.path("begun").asText())
+                .append(',')
+                .append(end.path("machine").asText())
+                .append('\n'));
+        try {
+            Files.writeString(out.resolve("tasks.csv"), table, StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new InvalidInputException(out.resolve("tasks.csv") + " cannot be written: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.omerta.cli.view;
+
+import io.omerta.cli.check.CheckCommand;
+import io.omerta.cli.check.CounterexampleFile;
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.reports.view.Recording;
+import io.omerta.scenarios.load.SuiteLoader;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.TraceFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs one replication of a recorded run again and writes it as a page to walk through. */
+@Command(
+        name = "view",
+        description =
+                "Write a page that plays what happened, with messages on their way and the machines of each session: in a"
+                        + " replication of a run, in a scenario that a hunt found, in a counterexample of \"omerta check\", or on"
+                        + " live nodes.",
+        sortOptions = false)
+public final class ViewCommand implements Callable<Integer> {
+    /** Formats of traces for other programs. */
+    enum Trace {
+        PERFETTO
+    }
+
+    private final Terminal terminal;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "RUN",
+            description =
+                    "Directory of a run, such as out/latest; a scenario file; a counterexample.txt; the folder of a node"
+                            + " or devnet.")
+    private Path run = Path.of("");
+
+    @Option(names = "--variant", paramLabel = "NAME", description = "Variant to show (default: the first).")
+    private String variant = "";
+
+    @Option(
+            names = "--replication",
+            paramLabel = "N",
+            description = "Replication to show, from 0 (default: the first in which something was violated, else 0).")
+    private @Nullable Integer replication;
+
+    @Option(
+            names = "--trace",
+            paramLabel = "FORMAT",
+            description = "Write a time line for another program, too: ${COMPLETION-CANDIDATES} (ui.perfetto.dev).")
+    private Trace trace;
+
+    @Option(
+            names = "--passphrase-file",
+            paramLabel = "FILE",
+            description =
+                    "The first line of this file seals the identity of the live node (default: it is not sealed).")
+    private @Nullable Path passphraseFile;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Folder for the page of a scenario file; others are written beside what they show (default:"
+                    + " ${DEFAULT-VALUE}).")
+    private Path out = Path.of("out");
+
+    public ViewCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        boolean perfetto = trace == Trace.PERFETTO;
+        if (replication != null && replication < 0) {
+            throw new InvalidInputException("--replication counts from 0, but was " + replication);
+        }
+        Path counterexample = Files.isDirectory(run) ? run.resolve(CounterexampleFile.NAME) : run;
+        if (Files.isRegularFile(counterexample) && counterexample.toString().endsWith(".txt")) {
+            refuseChoice("a counterexample");
+            CheckCommand.Told told = CheckCommand.told(terminal, counterexample);
+            new ViewFile(counterexample.toAbsolutePath().resolveSibling(""), "counterexample")
+                    .write(CounterexampleView.of(told.run(), told.protocol().toString()), terminal, perfetto);
+        } else if (Files.isRegularFile(run)) {
+            ScenarioView.of(run, variant, replicationOr(0)).write(out, terminal, perfetto);
+        } else if (LiveView.isOfNodes(run)) {
+            refuseChoice("what live nodes have recorded");
+            Recording recording =
+                    LiveView.of(LiveView.nodes(run), NodeIdentityOptions.firstLine(passphraseFile), terminal);
+            new ViewFile(run, "recording").write(recording, terminal, perfetto);
+        } else {
+            run(perfetto);
+        }
+        return CliExit.HELD.code();
+    }
+
+    private int replicationOr(int otherwise) {
+        return replication == null ? otherwise : replication;
+    }
+
+    private void refuseChoice(String shown) {
+        if (!variant.isEmpty() || replication != null) {
+            throw new InvalidInputException(
+                    shown + " has no variants or replications; leave out --variant and --replication");
+        }
+    }
+
+    /** A run that was cut off has no traces; its scenario is enough to see what happens in it. */
+    private void run(boolean perfetto) throws Exception {
+        Path scenario = run.resolve("scenario.resolved.yaml");
+        if (Files.exists(scenario) && Files.notExists(run.resolve(TraceFile.NAME)) && !SuiteLoader.isSuite(scenario)) {
+            terminal.err()
+                    .println(run
+                            + (RunDirectory.isSummary(run)
+                                    ? " sums up a sweep; its scenario is run as it is written, at none of the points"
+                                    : " is not whole; its scenario is run again from the beginning"));
+            ScenarioView.of(scenario, variant, replicationOr(0)).write(out, terminal, perfetto);
+        } else {
+            new RunView(run, variant, replicationOr(-1)).write(terminal, perfetto);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.omerta.cli.machine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class MachineSshTest {
+    @Test
+    void aBrokenConnectionIsPutDownToTheEndOfItsOwnMachineAlone() throws IOException {
+        JsonNode machines = new JsonMapper()
+                .readTree(
+                        """
+                [{"id": "a", "state": "over", "problem": "the provider has ended the session"},
+                 {"id": "b", "state": "running", "problem": ""},
+                 {"id": "c", "state": "over", "problem": ""}]
+                """);
+        assertEquals(
+                Optional.of("the machine a is gone: the provider has ended the session"),
+                MachineSsh.ending(machines, "a"));
+        assertEquals(Optional.empty(), MachineSsh.ending(machines, "b"));
+        assertEquals(
+                Optional.of("the machine c is gone: its --time is over, or it was released"),
+                MachineSsh.ending(machines, "c"));
+    }
+}
