@@ -178,6 +178,7 @@
 
   // An older browser shows the page as it is without scripts.
   if (!window["IntersectionObserver"] || !window["ResizeObserver"] || !window["uPlot"]) return;
+  document.documentElement.classList.add("drawn");
   document.querySelectorAll(".scroll").forEach((scroll) => table(/** @type {!HTMLElement} */ (scroll)));
   const waiting = new IntersectionObserver(
     (entries) =>

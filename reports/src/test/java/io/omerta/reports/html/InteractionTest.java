@@ -98,6 +98,23 @@ final class InteractionTest {
     }
 
     @Test
+    void withoutTheScriptNoDrawingIsCutOffOnAWideScreen(@TempDir Path folder) throws Exception {
+        RunResult result = result();
+        List<ReportPage.Figure> figures = result.charts().stream()
+                .map(any -> new ReportPage.Figure("<svg style=\"min-width:512px\" width=\"100%\"></svg>", ""))
+                .toList();
+        String page = ReportPage.html(result, figures).replace("<script>", "<script type=\"text/plain\">");
+
+        assertEquals(
+                List.of(figures.size() + " drawings, 0 cut off"),
+                Browser.said(Browser.after(
+                        page,
+                        "const all = [...document.querySelectorAll('.chart')];"
+                                + "say(all.length + ' drawings, ' + all.filter(each => each.scrollWidth > each.clientWidth).length + ' cut off');",
+                        folder)));
+    }
+
+    @Test
     void aStackHasAGapWhereNothingWasObserved(@TempDir Path folder) throws Exception {
         assertEquals(
                 List.of("[null,1,0]", "[null,3,0]"),
