@@ -8,6 +8,7 @@ import io.omerta.scenarios.model.Expectation.Tolerance;
 import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
+import io.omerta.sim.stats.EqualObservations;
 import io.omerta.sim.stats.MeanInterval;
 import io.omerta.sim.stats.Tally;
 import java.util.Arrays;
@@ -21,10 +22,15 @@ import java.util.Arrays;
  * @param difference mean of the differences between one-sided bounds; without bounds for fewer than two
  * @param margin largest difference that counts as none
  * @param visible smallest difference that would have been seen as one, where the tolerance is in standard errors; else NaN
+ * @param needed replications that would show a difference, where those so far are all equal and too few for that; else 0
  */
-record TargetDifference(Estimate difference, double margin, double visible, Outcome outcome) {
+record TargetDifference(Estimate difference, double margin, double visible, int needed, Outcome outcome) {
     /** With fewer replications than make Student's t less than so many times the normal quantile, none of them can confirm. */
     private static final double LARGEST_CORRECTION = 2;
+
+    private TargetDifference(Estimate difference, double margin, double visible, Outcome outcome) {
+        this(difference, margin, visible, 0, outcome);
+    }
 
     /** Of a metric and a number. */
     static TargetDifference of(Metric metric, double target, Tolerance tolerance, double level) {
@@ -91,10 +97,15 @@ record TargetDifference(Estimate difference, double margin, double visible, Outc
         if (!Double.isFinite(difference.value())) {
             return new TargetDifference(difference, Double.NaN, Double.NaN, outcome(difference, 0));
         }
-        double error = Tally.of(observed).standardError();
+        Tally tally = Tally.of(observed);
+        double error = tally.standardError();
         double quantile = MeanInterval.standardErrors(count, observed.length);
         double visible = quantile * error;
         double distance = Math.abs(difference.value());
+        int needed = EqualObservations.asSureAs(count);
+        if (distance > visible && EqualObservations.areIn(tally) && observed.length < needed) {
+            return new TargetDifference(difference, count * error, visible, needed, Outcome.INCONCLUSIVE);
+        }
         Outcome outcome = distance > visible
                 ? Outcome.VIOLATED
                 : distance <= count * error && quantile <= LARGEST_CORRECTION * count
@@ -107,6 +118,9 @@ record TargetDifference(Estimate difference, double margin, double visible, Outc
     String words(String unit, Outcome verdict) {
         if (!difference.hasInterval()) {
             return verdict == Outcome.INCONCLUSIVE ? "; too few to say how exact it is" : "";
+        }
+        if (needed > 0) {
+            return "; all are equal, which may be chance with fewer than " + needed;
         }
         if (!Double.isNaN(visible)) {
             return visible == 0 ? "" : "; a difference below " + number(visible) + unit + " would not have shown";

@@ -192,6 +192,20 @@ class ExpectationVerdictTest {
         assertEquals(Outcome.INCONCLUSIVE, target(new Constant(100), new StandardErrors(3)));
     }
 
+    /** Three standard errors have the probability 0.0027; nine equal signs have 0.0039, and ten 0.0020. */
+    @Test
+    void replicationsThatAreAllEqualShowADifferenceInStandardErrorsOnlyIfTheyAreMany() {
+        Expectation expectation = expect(Over.MEAN, null, null, new Target(new Constant(0.5), new StandardErrors(3)));
+
+        Verdict ofTwo = verdicts(Map.of("t50", metric("t50", 3, 3))).of(expectation);
+
+        assertEquals(Outcome.INCONCLUSIVE, ofTwo.outcome());
+        assertTrue(
+                ofTwo.measured().endsWith("all are equal, which may be chance with fewer than 10"), ofTwo.measured());
+        assertEquals(Outcome.INCONCLUSIVE, outcome(expectation, "t50", new double[9]));
+        assertEquals(Outcome.VIOLATED, outcome(expectation, "t50", new double[10]));
+    }
+
     @Test
     void standardErrorsOfOneReplicationAreUnknown() {
         Expectation expectation = expect(Over.MEAN, null, null, new Target(new Constant(100), new StandardErrors(3)));

@@ -20,8 +20,15 @@ class VariantDifferencesTest {
         Table table = table(Map.of("off", BASELINE), Map.of("on", new double[] {12, 22, 32, 42}));
 
         assertEquals(
-                List.of("t50 (ms)", "on", "2 ± 0", "< 0.0001", "0"),
+                List.of("t50 (ms)", "on", "2 ± 0", "0.12", "0"), // four equal signs: 2 of 16
                 table.rows().get(0));
+    }
+
+    @Test
+    void aVerySmallProbabilityIsGivenAsABound() {
+        Table table = table(Map.of("off", BASELINE), Map.of("on", new double[] {110, 121, 130, 141}));
+
+        assertEquals("< 0.0001", table.rows().get(0).get(3));
     }
 
     @Test

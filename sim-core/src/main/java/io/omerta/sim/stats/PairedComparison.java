@@ -8,7 +8,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  *
  * @param difference mean of treatment minus baseline, with its Student t interval
  * @param pValue of the two-sided t test that the mean difference is 0; NaN with fewer than two pairs or an infinite
- *     difference. Where all differences are equal it is 1 if they are 0, and 0 otherwise
+ *     difference. Where all differences are equal it is 1 if they are 0, and otherwise that of the sign test
  * @param varianceRatio variance of the difference over what it would be under independent random numbers: how far below 1
  *     it is tells what pairing is worth. NaN where neither treatment varies
  */
@@ -41,8 +41,8 @@ public record PairedComparison(Estimate difference, double pValue, double varian
     }
 
     private static double pValue(Tally differences) {
-        if (differences.standardError() == 0) {
-            return differences.mean() == 0 ? 1 : 0;
+        if (EqualObservations.areIn(differences)) {
+            return differences.mean() == 0 ? 1 : EqualObservations.pValue(differences.count());
         }
         double t = Math.abs(differences.mean()) / differences.standardError();
         return Math.min(1, 2 * TDistribution.of(differences.count() - 1.0).survivalProbability(t));

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PairedComparisonTest {
     @Test
@@ -37,11 +39,34 @@ class PairedComparisonTest {
     }
 
     @Test
-    void aConstantDifferenceIsCertain() {
+    void threeEqualDifferencesAreAsLikelyAsThreeEqualSigns() {
         assertEquals(
-                0,
+                0.25,
                 PairedComparison.of(new double[] {3, 4, 5}, new double[] {1, 2, 3}, 0.95)
                         .pValue());
+        assertEquals(
+                0.25,
+                PairedComparison.of(new double[] {0.3, 0.4, 0.8}, new double[] {0.1, 0.2, 0.6}, 0.95)
+                        .pValue());
+    }
+
+    /** All ways in which two coins fall n times; a t test alone calls an eighth of them certain for n = 2. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void aFewTossesOfEqualCoinsShowNoDifference(int pairs) {
+        int ways = 1 << (2 * pairs);
+        int different = 0;
+        for (int way = 0; way < ways; way++) {
+            double[] treatment = new double[pairs];
+            double[] baseline = new double[pairs];
+            for (int i = 0; i < pairs; i++) {
+                treatment[i] = (way >> i) & 1;
+                baseline[i] = (way >> (pairs + i)) & 1;
+            }
+            different += PairedComparison.of(treatment, baseline, 0.95).pValue() < 0.005 ? 1 : 0;
+        }
+
+        assertEquals(0, different);
     }
 
     @Test
