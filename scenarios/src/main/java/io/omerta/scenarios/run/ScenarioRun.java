@@ -161,16 +161,18 @@ public final class ScenarioRun {
 
     private List<String> warnings() {
         List<String> warnings = new ArrayList<>(IdleSettings.of(scenario));
-        Map<String, List<String>> earlyEnds = new LinkedHashMap<>();
+        Map<String, List<String>> sentences = new LinkedHashMap<>();
         Map<String, List<ReplicationFindings>> findings = new LinkedHashMap<>();
         for (Part part : parts) {
             findings.put(part.variant(), part.findings());
             warnings.addAll(IdleFaults.of(part.variant(), part.scenario(), part.findings()));
             List<String> undone =
                     part.findings().stream().map(ReplicationFindings::undone).toList();
-            earlyEnds.put(part.variant(), EarlyEnds.of(part.scenario(), undone));
+            List<String> own = new ArrayList<>(EarlyEnds.of(part.scenario(), undone));
+            own.addAll(UnheardModels.of(part.scenario(), part.findings()));
+            sentences.put(part.variant(), own);
         }
-        warnings.addAll(Warnings.once(earlyEnds, "variants"));
+        warnings.addAll(Warnings.once(sentences, "variants"));
         if (scenario.attack() == null) { // attacks are meant to fail alike, and their controls must differ
             warnings.addAll(EqualVariants.warnings(findings));
         }

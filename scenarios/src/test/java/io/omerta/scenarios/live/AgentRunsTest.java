@@ -96,6 +96,26 @@ class AgentRunsTest {
     }
 
     @Test
+    void aModelWhoseAnswersCannotBeUsedIsWarnedOf() {
+        try (ModelServer server = new ModelServer(question -> new Choice("fly", "{}"))) {
+            RunOutcome outcome = run(
+                    CONSUMER,
+                    "replications=1",
+                    "agents.conversations.mode=live",
+                    "agents.members[0].decides.base_url=" + server.address());
+
+            assertEquals(1, outcome.result().warnings().size());
+            assertTrue(
+                    outcome.result()
+                            .warnings()
+                            .get(0)
+                            .contains("agent buyer gave nothing that could be carried out in 3 of 3 decisions"),
+                    outcome.result().warnings().toString());
+        }
+        assertEquals(List.of(), run(CONSUMER).result().warnings());
+    }
+
+    @Test
     void aReplayRepeatsItselfAndAsksNobody() {
         try (ModelServer server = new ModelServer(question -> new Choice("wait", "{}"))) {
             String nobody = "agents.members[0].decides.base_url=" + server.address();

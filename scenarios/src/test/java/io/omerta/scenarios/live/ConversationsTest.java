@@ -150,6 +150,21 @@ class ConversationsTest {
     }
 
     @Test
+    void aServerThatWantsAKeyWhereNoneIsNamedIsToldFromAWrongKey() {
+        server.failNext(Fault.UNAUTHORISED);
+        LlmMind mind = Minds.withoutKey(server);
+        DecisionModel model =
+                Minds.conversations(Mode.LIVE, mind, "", List.of()).model(mind, "agent");
+
+        String message = assertThrows(UnusableModelException.class, () -> model.decide(Minds.REQUEST))
+                .getMessage();
+
+        assertTrue(
+                message.endsWith("no key was sent: name the environment variable that holds it with key_variable"),
+                message);
+    }
+
+    @Test
     void anUnsetKeyIsMissedBeforeTheRun() {
         LlmMind mind = mind(true);
         String message = assertThrows(

@@ -20,6 +20,7 @@ import io.omerta.sim.agents.node.Fallback;
 import io.omerta.sim.network.fault.NodeSelector;
 import java.net.URI;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Agents that ask a {@link ModelServer}, and what they are asked. */
 final class Minds {
@@ -76,17 +77,26 @@ final class Minds {
                 mind.evidence());
     }
 
+    /** Of a server to which no key is sent. */
+    static LlmMind withoutKey(ModelServer server) {
+        return mind(Api.ANTHROPIC, server.address(), null, 60_000);
+    }
+
     /** Waits for a server no longer than a busy machine may take to answer. */
     static LlmMind impatient(ModelServer server) {
         return mind(Api.ANTHROPIC, server.address(), 3_000);
     }
 
     private static LlmMind mind(Api api, String address, long timeoutMillis) {
+        return mind(api, address, KEY, timeoutMillis);
+    }
+
+    private static LlmMind mind(Api api, String address, @Nullable String keyVariable, long timeoutMillis) {
         ModelSettings settings = new ModelSettings(
                 api,
                 URI.create(address),
                 "some-model",
-                KEY,
+                keyVariable,
                 100,
                 null,
                 timeoutMillis,

@@ -2,6 +2,7 @@ package io.omerta.sim.agents.llm;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
 import java.util.Map;
 
 /** Asks the server of a model. */
@@ -36,11 +37,9 @@ final class LiveChat implements ChatPort {
         String model = settings.api() + " " + settings.baseUrl() + " " + settings.model();
         while (true) {
             WireFormat format = formats.getOrDefault(model, WireFormat.of(settings));
+            URI address = format.address(settings.baseUrl());
             HttpPort.Answer answer = http.post(new HttpPort.Call(
-                    format.address(settings.baseUrl()),
-                    format.headers(key),
-                    Json.text(format.body(request)),
-                    settings.timeoutMillis()));
+                    address, format.headers(key), Json.text(format.body(request)), settings.timeoutMillis()));
             ChatReply reply = answer.status() == 200 ? reply(format, answer.body()) : null;
             WireFormat other = null;
             if (reply != null && reply.ending() == ChatReply.Ending.TALKED) {
@@ -54,12 +53,13 @@ final class LiveChat implements ChatPort {
             } else if (reply != null) {
                 return reply;
             } else {
-                throw failure(caller, settings, answer);
+                throw failure(caller, settings, address, answer);
             }
         }
     }
 
-    private static RuntimeException failure(Caller caller, ModelSettings settings, HttpPort.Answer answer) {
+    private static RuntimeException failure(
+            Caller caller, ModelSettings settings, URI address, HttpPort.Answer answer) {
         String said = "said " + answer.status() + reason(answer.body());
         if (answer.status() == TOO_MANY_REQUESTS
                 || answer.status() == REQUEST_TIMEOUT
@@ -67,10 +67,21 @@ final class LiveChat implements ChatPort {
                 || answer.status() >= SERVER_ERRORS) {
             return new TransientChatException(said, retryAfterMillis(answer.retryAfter()));
         }
-        String remedy = answer.status() == 401 || answer.status() == 403
-                ? "; check the key in the environment variable " + settings.keyVariable()
-                : "; check the model \"" + settings.model() + "\" and the address " + settings.baseUrl();
-        return new UnusableModelException("agent " + caller + ": the server " + said + remedy);
+        boolean unauthorised = answer.status() == 401 || answer.status() == 403;
+        return new UnusableModelException("agent " + caller + ": the server " + said + "; "
+                + (unauthorised ? remedyForKey(settings) : remedyForAddress(settings, address)));
+    }
+
+    private static String remedyForKey(ModelSettings settings) {
+        return settings.keyVariable() == null
+                ? "no key was sent: name the environment variable that holds it with key_variable"
+                : "check the key in the environment variable " + settings.keyVariable();
+    }
+
+    /** Without the query, in which some servers take a key. */
+    private static String remedyForAddress(ModelSettings settings, URI address) {
+        return "check the model \"" + settings.model() + "\", api and base_url: the request went to "
+                + address.getScheme() + "://" + address.getRawAuthority() + address.getRawPath();
     }
 
     private static ChatReply reply(WireFormat format, String body) {

@@ -60,11 +60,16 @@ interface WireFormat {
         return null;
     }
 
-    /** The address of a request. */
+    /** The address of a request. A base that ends with the path, or with the version that it begins with, does not get that twice. */
     default URI address(URI base) {
         String query = base.getRawQuery() == null ? "" : "?" + base.getRawQuery();
         String text = base.toString().substring(0, base.toString().length() - query.length());
-        return URI.create((text.endsWith("/") ? text.substring(0, text.length() - 1) : text) + path() + query);
+        String server = text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
+        String given = base.getRawPath().replaceFirst("/$", "");
+        if (given.endsWith(path())) {
+            return URI.create(server + query);
+        }
+        return URI.create(server + (given.endsWith("/v1") ? path().replaceFirst("^/v1/", "/") : path()) + query);
     }
 
     /** A part of an answer that must be there. */

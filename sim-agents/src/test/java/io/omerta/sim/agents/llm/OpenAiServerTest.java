@@ -47,6 +47,24 @@ class OpenAiServerTest {
                 WireFormat.of(settings(base.toString())).address(base).toString());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "ANTHROPIC, http://a:1, http://a:1/v1/messages",
+        "ANTHROPIC, http://a:1/v1, http://a:1/v1/messages",
+        "ANTHROPIC, http://a:1/proxy/v1/, http://a:1/proxy/v1/messages",
+        "ANTHROPIC, http://a:1/v1/messages, http://a:1/v1/messages",
+        "ANTHROPIC, http://v1, http://v1/v1/messages",
+        "ANTHROPIC, http://a/dev1, http://a/dev1/v1/messages",
+        "OPENAI, http://a/v1/chat/completions?b=c, http://a/v1/chat/completions?b=c",
+        "OPENAI, http://a/chat, http://a/chat/chat/completions",
+        "OPENAI_RESPONSES, http://a/v1/responses/, http://a/v1/responses",
+    })
+    void anAddressMayBeGivenAsServersPrintIt(Api api, URI base, String asked) {
+        ModelSettings settings = new ModelSettings(api, base, "some", null, 100, null, 1000, 1, new Prices(0, 0));
+
+        assertEquals(asked, WireFormat.of(settings).address(base).toString());
+    }
+
     private static ModelSettings settings(String address) {
         return new ModelSettings(Api.OPENAI, URI.create(address), "some", null, 100, null, 1000, 1, new Prices(0, 0));
     }

@@ -1,0 +1,47 @@
+package io.omerta.scenarios.run;
+
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.sim.agents.llm.LlmMind;
+import io.omerta.sim.agents.node.AgentSpec;
+import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.ReplicationFindings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Language models in whose place a fallback decided: an attacker whose answers cannot be used looks harmless. */
+final class UnheardModels {
+    private UnheardModels() {}
+
+    /** A sentence for each such agent. */
+    static List<String> of(Scenario scenario, List<ReplicationFindings> findings) {
+        if (!(scenario.subject() instanceof Subject.Mesh mesh)) {
+            return List.of();
+        }
+        List<AgentSpec> members = mesh.agents().members();
+        List<String> sentences = new ArrayList<>();
+        for (AgentSpec member : members) {
+            String metrics = members.size() > 1 ? "agents." + member.name() : "agents";
+            long unusable = member.mind() instanceof LlmMind ? sum(findings, metrics + ".invalid") : 0;
+            if (unusable > 0) {
+                sentences.add(String.format(
+                        Locale.ROOT,
+                        "the language model of agent %s gave nothing that could be carried out in %,d of %,d decisions, and the"
+                                + " fallback decided instead; with \"fallback: fail\" the run says why",
+                        member.name(),
+                        unusable,
+                        sum(findings, metrics + ".decisions")));
+            }
+        }
+        return sentences;
+    }
+
+    private static long sum(List<ReplicationFindings> findings, String metric) {
+        return Math.round(findings.stream()
+                .flatMap(finding -> finding.observations().stream())
+                .filter(observation -> observation.name().equals(metric))
+                .mapToDouble(Observation::value)
+                .sum());
+    }
+}
