@@ -128,13 +128,13 @@ public final class ScenarioOptions {
                 .map(change -> "variants[" + index + "].set." + change)
                 .toList();
         if (own.isEmpty()) {
-            return chosen.scenario();
+            return chosen.alone();
         }
         changed.addAll(own);
         return ScenarioLoader.load(file, changed, pointsOnDemand)
                 .variants()
                 .get(index)
-                .scenario();
+                .alone();
     }
 
     public Path file() {

@@ -7,6 +7,7 @@ import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.RunComparison;
 import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.TraceFile;
@@ -34,6 +35,9 @@ public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scena
     /** Answers that were recorded are all there is: nobody is asked twice. */
     private static final List<String> FROM_RECORDINGS = List.of("agents.conversations.mode=replay");
 
+    /** A folder may hold a variant without its name. That decides what is expected of it, and not what happens in it. */
+    private static final List<String> ANY_VARIANT = List.of(Variant.ALONE_KEY + "=unnamed");
+
     /**
      * @throws InvalidInputException if the directory is not that of a run, or files the scenario needs are gone
      */
@@ -44,20 +48,24 @@ public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scena
         Path home = keepsFiles ? directory : Path.of(recorded.scenarioFile()).resolveSibling("");
         try {
             String text = Files.readString(file);
-            Scenario scenario = ScenarioLoader.loadText(file.toString(), text, home, List.of());
-            return new RecordedRun(
-                    directory,
-                    home,
-                    recordsAnswers(scenario)
-                            ? ScenarioLoader.loadText(file.toString(), text, home, FROM_RECORDINGS)
-                            : scenario,
-                    recorded);
+            List<String> changes = new ArrayList<>(isOfUnnamedVariant(text) ? ANY_VARIANT : List.of());
+            Scenario scenario = ScenarioLoader.loadText(file.toString(), text, home, changes);
+            if (recordsAnswers(scenario)) {
+                changes.addAll(FROM_RECORDINGS);
+                scenario = ScenarioLoader.loadText(file.toString(), text, home, changes);
+            }
+            return new RecordedRun(directory, home, scenario, recorded);
         } catch (NoSuchFileException e) {
             throw new InvalidInputException(
                     directory + " is damaged: it has no " + file.getFileName() + "; run the scenario again", e);
         } catch (IOException e) {
             throw new InvalidInputException("cannot read " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    /** The text of a whole scenario lists its variants, even if there are none. */
+    private static boolean isOfUnnamedVariant(String text) {
+        return text.lines().noneMatch(line -> line.startsWith("variants:") || line.startsWith(Variant.ALONE_KEY + ":"));
     }
 
     private static boolean recordsAnswers(Scenario scenario) {

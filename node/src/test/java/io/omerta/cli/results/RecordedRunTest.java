@@ -54,10 +54,59 @@ class RecordedRunTest {
             workload: {type: ping, interval: 1 s}
             """;
 
+    private static final String VARIANTS =
+            """
+            variants: [{name: few}, {name: many, set: {network.nodes: 8}}]
+            expect:
+              - {variant: few, metric: network.sent, at_most: 0}
+              - {variant: many, metric: network.sent, at_least: 1}
+            """;
+
     @TempDir
     Path folder;
 
     private final Transcript transcript = Transcript.ofFiles();
+
+    private Path runOfOneVariant(String more) throws IOException {
+        Path scenario = Files.writeString(scenario(), SCENARIO + VARIANTS + more);
+        run(
+                0,
+                "run",
+                scenario.toString(),
+                "--variant",
+                "many",
+                "--out",
+                folder.resolve("out").toString());
+        return latest();
+    }
+
+    /** The command that a verdict prints to repeat a replication makes such a run. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "swarm: {vary: [{key: workload.interval, values: [1 s, 2 s]}]}"})
+    void theRunOfOneVariantIsRepeatedViewedAndRunAnewAsThatVariant(String more) throws IOException {
+        Path run = runOfOneVariant(more);
+
+        run(0, "replay", run.toString());
+        run(0, "view", run.toString());
+        run(
+                0,
+                "run",
+                run.resolve("scenario.resolved.yaml").toString(),
+                "--out",
+                folder.resolve("out").toString());
+        run(0, "diff", run.toString(), latest().toString());
+    }
+
+    @Test
+    void aFolderThatDoesNotNameItsVariantIsRepeatedToo() throws IOException {
+        Path run = runOfOneVariant("");
+        Path text = run.resolve("scenario.resolved.yaml");
+        Files.writeString(text, Files.readString(text).replaceAll("as_variant: .*", ""));
+
+        run(3, "validate", text.toString());
+        run(0, "replay", run.toString());
+        run(0, "view", run.toString());
+    }
 
     @Test
     void aChangedNetworkFileGivesAnotherFolderAndLeavesTheEarlierRunRepeatable() throws IOException {

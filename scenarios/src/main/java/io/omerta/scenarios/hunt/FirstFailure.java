@@ -4,6 +4,7 @@ import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.random.RandomStreams;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -16,7 +17,16 @@ import org.jspecify.annotations.Nullable;
 public final class FirstFailure {
     /** What only concerns many replications, or their report. */
     private static final List<String> OF_MANY = List.of(
-            "variants", "compare", "sweep", "figures", "report", "confidence", "agents.search", "attack", "swarm");
+            "variants",
+            "compare",
+            "sweep",
+            "figures",
+            "report",
+            "confidence",
+            "agents.search",
+            "attack",
+            "swarm",
+            Variant.ALONE_KEY);
 
     private FirstFailure() {}
 

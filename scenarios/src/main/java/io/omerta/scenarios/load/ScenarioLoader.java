@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads scenario files. */
 public final class ScenarioLoader {
     private static final List<String> FIXED_IN_VARIANTS =
-            List.of("schema_version", "name", "plugins", "variants", "sweep");
+            List.of("schema_version", "name", "plugins", "variants", "sweep", Variant.ALONE_KEY);
 
     private final Path directory;
     private final Problems problems = new Problems();
@@ -256,6 +256,9 @@ public final class ScenarioLoader {
         } catch (Extensions.Unusable e) {
             found.add(pluginsOf(tree), String.valueOf(e.getMessage()), "");
             return null;
+        }
+        if (tree instanceof YamlNode.Mapping mapping && mapping.find(Variant.ALONE_KEY) != null) {
+            names.incomplete(Names.Kind.VARIANT);
         }
         names.checkReferences();
         return found.count() == 0 ? bound : null;

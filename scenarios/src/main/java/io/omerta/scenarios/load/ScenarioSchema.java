@@ -55,10 +55,10 @@ final class ScenarioSchema {
             ChoiceSchema.of(QueueKind.class),
             "wheel",
             "Event list: a four-way heap or a bucket wheel. It changes speed, never results.");
-    private static final Key<String> VARIANT_NAME = Key.required(
-            "name",
-            new TextSchema("a name of lower-case letters, digits and '-'", NAME_PATTERN, "fanout-4", null),
-            "Name, unique among the variants.");
+    private static final TextSchema VARIANT_NAME_TEXT =
+            new TextSchema("a name of lower-case letters, digits and '-'", NAME_PATTERN, "fanout-4", null);
+    private static final Key<String> VARIANT_NAME =
+            Key.required("name", VARIANT_NAME_TEXT, "Name, unique among the variants.");
     private static final Key<YamlNode.Mapping> SET = Key.withDefault(
             "set",
             new AnySchema(),
@@ -184,6 +184,12 @@ final class ScenarioSchema {
             "[]",
             "The scenario with some values changed. If there are any, they are run instead of the scenario itself, with"
                     + " the same seeds.");
+    private static final Key<String> AS_VARIANT = Key.optional(
+            Variant.ALONE_KEY,
+            VARIANT_NAME_TEXT,
+            "a whole scenario",
+            "The variant of another scenario that this one is, with its changes made: expectations, figures and controls of"
+                    + " other variants are left out. A run with --variant writes it into its scenario.resolved.yaml.");
     private static final Key<SweepSchema.Draft> SWEEP = Key.optional(
             "sweep",
             SweepSchema.DRAFT,
@@ -232,7 +238,8 @@ final class ScenarioSchema {
                             VARIANTS,
                             SWEEP,
                             SWARM,
-                            REPORT),
+                            REPORT,
+                            AS_VARIANT),
                     fields -> fields)
             .withAlternatives(List.of(
                     new Alternative(List.of(NETWORK, WORKLOAD), List.of(FAULTS, RECOVERY, AGENTS)),
@@ -242,7 +249,7 @@ final class ScenarioSchema {
             .checking(ScenarioSchema::checkSomethingBegins)
             .checking(ScenarioSchema::checkComparison)
             .checking(ScenarioSchema::checkAttack)
-            .checking(ScenarioSchema::checkSweep);
+            .checking(ScenarioSchema::checkVariants);
 
     private ScenarioSchema() {}
 
@@ -260,10 +267,13 @@ final class ScenarioSchema {
         return new VariantDraft(fields.get(VARIANT_NAME), fields.span(VARIANT_NAME), fields.get(SET));
     }
 
-    private static void checkSweep(Fields fields) {
+    private static void checkVariants(Fields fields) {
         List<VariantDraft> variants = fields.find(VARIANTS);
         if (fields.find(SWEEP) != null && variants != null && !variants.isEmpty()) {
             fields.problem(SWEEP, "\"sweep\" does not go with variants", "remove one of the two");
+        }
+        if (fields.find(AS_VARIANT) != null && variants != null && !variants.isEmpty()) {
+            fields.problem(AS_VARIANT, "one variant cannot have variants", "remove one of the two");
         }
     }
 
@@ -379,20 +389,23 @@ final class ScenarioSchema {
     /**
      * Makes the scenario.
      *
-     * @param variant the variant that it is, which leaves out what is said of others; null for the whole scenario
+     * @param name of the variant that it is, which leaves out what is said of others; null for the whole scenario
      * @param variants its own variants
      * @param directory that its files are found relative to
      */
     static Scenario assemble(
             Fields fields,
-            @Nullable String variant,
+            @Nullable String name,
             List<Variant> variants,
             @Nullable Sweep sweep,
             String resolvedYaml,
             Path directory,
             List<InputFile> inputs) {
+        String variant = fields.isGiven(AS_VARIANT) ? fields.find(AS_VARIANT) : name;
         String title = fields.find(TITLE);
         SwarmSchema.Draft swarm = fields.find(SWARM);
+        // A point of a sweep has a name too, but no other is spoken of in its text.
+        String loadable = name == null || variants(fields).isEmpty() ? resolvedYaml : Variant.named(resolvedYaml, name);
         return new Scenario(
                 fields.get(SCHEMA_VERSION).intValue(),
                 fields.get(NAME),
@@ -416,7 +429,7 @@ final class ScenarioSchema {
                 variants.isEmpty() ? null : comparison(fields, variants),
                 variants,
                 sweep,
-                swarm == null ? null : swarm.of(resolvedYaml, directory),
+                swarm == null ? null : swarm.of(loadable, directory),
                 fields.get(REPORT),
                 resolvedYaml,
                 inputs);

@@ -63,6 +63,14 @@ public record Scenario(
 
     /** The same about something else; its text does not know. */
     public Scenario with(Subject other) {
+        return with(other, resolvedYaml);
+    }
+
+    Scenario withText(String text) {
+        return with(subject, text);
+    }
+
+    private Scenario with(Subject other, String text) {
         return new Scenario(
                 schemaVersion,
                 name,
@@ -84,7 +92,7 @@ public record Scenario(
                 sweep,
                 swarm,
                 report,
-                resolvedYaml,
+                text,
                 inputs);
     }
 

@@ -13,8 +13,24 @@ import java.util.Map;
  * @param scenario the changed scenario, with the expectations that apply to it and no variants of its own
  */
 public record Variant(String name, Map<String, String> changes, Scenario scenario) {
+    /** The key by which a text says that it is one variant of another scenario. */
+    public static final String ALONE_KEY = "as_variant";
+
     public Variant {
         changes = Collections.unmodifiableMap(new LinkedHashMap<>(changes));
+    }
+
+    /**
+     * Its scenario for a run of this variant alone. The text of {@link #scenario()} has no name in it, so that equal variants have
+     * equal texts; but it speaks of the other variants, and loads only if it says which one it is.
+     */
+    public Scenario alone() {
+        return scenario.withText(named(scenario.resolvedYaml(), name));
+    }
+
+    /** The resolved text of a variant, with its name. */
+    public static String named(String text, String name) {
+        return text + ALONE_KEY + ": \"" + name + "\"\n";
     }
 
     /** The changes as arguments of --set. */

@@ -82,6 +82,11 @@ public final class Names {
         complete.add(kind);
     }
 
+    /** Says that there are names of a kind which the file does not define. */
+    public void incomplete(Kind kind) {
+        complete.remove(kind);
+    }
+
     /** Defines the node ids node_0, node_1 ... up to a count. */
     public void defineNumberedNodes(int count) {
         numberedNodes = count;
