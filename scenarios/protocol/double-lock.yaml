@@ -5,7 +5,9 @@ title: One consumer locks the same funds twice at once
 description: |
   A consumer with 100 credits keeps two sets of books, and locks 80 for each of two providers with both. Where the providers do not know
   it, they wait two minutes, hear of the other lock, and nobody serves. Where they have dealt with it for 20 credits before, they begin
-  at once, stop when they hear of the other lock, and lose the few seconds that they have served.
+  at once, stop when they hear of the other lock, and lose the few seconds that they have served. In about one seed of fifty an offer
+  comes so late that the consumer has heard of its own first lock, and makes no second: then one provider serves, there is nothing to
+  prove, and the expectations that count on two locks are violated.
 replications: 10
 duration: 4 h
 network: {preset: omerta, nodes: 10, loss: off, overlay: {type: random-regular, degree: 5}}

@@ -118,6 +118,9 @@ public final class DevnetCommand implements Callable<Integer> {
 
     private @Nullable FaultProxy proxy() throws IOException {
         if (faults == null) {
+            if (spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
+                terminal.err().println(Warnings.note("--seed has no effect: it is that of the draws of --faults"));
+            }
             return null;
         }
         if (!(ScenarioLoader.load(faults, List.of()).subject() instanceof Subject.Mesh)) {

@@ -4,7 +4,7 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.hunt.FoundScenario;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.run.ProgramCall;
+import io.omerta.scenarios.run.RunCommandLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,10 +92,14 @@ final class FoundFile {
         terminal.out().println("violated  " + least.violation().statement());
         terminal.out().println("          " + least.violation().measured());
         terminal.out()
-                .println("minimal   " + size(least) + ", " + (hunted > 0 ? "found after " + hunted + " runs and " : "")
-                        + "made small by " + runs + (hunted > 0 ? "" : " runs"));
-        terminal.out().println("replay    " + ProgramCall.text() + " run " + file);
+                .println("minimal   " + size(least) + ", " + (hunted > 0 ? "found after " + runs(hunted) + " and " : "")
+                        + "made small by " + (hunted > 0 ? runs : runs(runs)));
+        terminal.out().println("replay    " + RunCommandLine.of("run", file));
         terminal.out().println("trace     " + trace);
+    }
+
+    static String runs(long count) {
+        return count + (count == 1 ? " run" : " runs");
     }
 
     static String size(Failing failing) {

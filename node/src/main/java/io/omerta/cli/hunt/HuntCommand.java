@@ -171,8 +171,8 @@ public final class HuntCommand implements Callable<Integer> {
         }
         if (failing == null) {
             terminal.out()
-                    .println(scenario.name() + ": nothing was violated in " + prey.runs() + " runs, which came by "
-                            + prey.result().covered() + " transitions and kinds of faults");
+                    .println(scenario.name() + ": nothing was violated in " + FoundFile.runs(prey.runs())
+                            + ", which came by " + prey.result().covered() + " transitions and kinds of faults");
             prey.result().anyway().forEach(id -> terminal.out()
                     .println(id + " was, but by the shipped rules it is as well"));
             return false;

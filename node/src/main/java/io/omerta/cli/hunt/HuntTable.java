@@ -4,13 +4,14 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.hunt.FoundScenario;
 import io.omerta.scenarios.hunt.Hunt;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
-import io.omerta.scenarios.run.ProgramCall;
+import io.omerta.scenarios.run.RunCommandLine;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
 /** What came of hunts for several variants; each line is written as soon as it is known, so that Ctrl-C keeps the others. */
 final class HuntTable {
+    private static final String NAME = "variant";
     private static final String FORM = "%-22s  %8s  %7s  %6s  %s";
 
     private final Terminal terminal;
@@ -21,8 +22,8 @@ final class HuntTable {
     /** @param names of the variants */
     HuntTable(Terminal terminal, List<String> names) {
         this.terminal = terminal;
-        this.nameColumns = names.stream().mapToInt(String::length).max().orElse(0);
-        print("variant", "violates", "runs", "time", "steps", "replay");
+        this.nameColumns = names.stream().mapToInt(String::length).reduce(NAME.length(), Math::max);
+        print(NAME, "violates", "runs", "time", "steps", "replay");
     }
 
     private void print(String name, Object... cells) {
@@ -50,7 +51,7 @@ final class HuntTable {
         hunted++;
         violated++;
         int steps = FoundScenario.steps(least.draft());
-        print(name, least.violation().id(), runs, seconds(nanos), steps, ProgramCall.text() + " run " + file);
+        print(name, least.violation().id(), runs, seconds(nanos), steps, RunCommandLine.of("run", file));
     }
 
     void nothing(String name, long runs, long nanos, Hunt.Result result) {

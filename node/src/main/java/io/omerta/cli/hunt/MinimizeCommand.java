@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -68,22 +69,30 @@ public final class MinimizeCommand implements Callable<Integer> {
         Path file = scenarioOptions.file();
         RecordedRun run = Files.isDirectory(file) ? RecordedRun.open(file) : null;
         Scenario scenario = run == null ? scenarioOptions.load() : run.scenario();
+        if (run != null) {
+            scenarioOptions.requireOfRun(scenario);
+        }
         Path directory = run == null ? scenarioOptions.directory() : run.scenarioDirectory();
         UnmeasuredMetric.refuseProperties(scenario, property == null ? List.of() : List.of(property), "--property");
         foundFile.refuseTaken(false);
-        List<Scenario> variants = scenario.variants().isEmpty()
-                ? List.of(scenario)
-                : scenario.variants().stream().map(Variant::scenario).toList();
         try (Interruption interruption = new Interruption(terminal);
                 ProgressLine progress = new ProgressLine(terminal)) {
             Budget budget = new Budget(runs, time.toNanos(), ProcessorTime::nanos, interruption.token());
             Trials trials = new Trials(budget);
-            for (Scenario each : variants) {
+            for (String variant : variants(scenario)) {
+                Scenario each = scenario.variant(variant);
                 progress.update(() -> "looking for a run that fails");
-                Failing failing = FirstFailure.of(each, directory, property, trials);
+                Failing failing = FirstFailure.of(
+                        each, directory, property, run == null ? Set.of() : run.unviolated(variant), trials);
                 if (failing != null) {
                     progress.println(failing.violation().id() + " is violated with seed "
-                            + failing.draft().value("seed"));
+                            + failing.draft().value("seed") + (variant.isEmpty() ? "" : " in variant " + variant));
+                    if (run == null
+                            && each.replications() > 1
+                            && FirstFailure.isOfAll(each, failing.violation().id())) {
+                        progress.println("it is expected of all replications together, and may hold of them;"
+                                + " name another with --property, or give the folder of a run");
+                    }
                     Failing least = Minimiser.minimise(
                             failing,
                             trials,
@@ -101,5 +110,15 @@ public final class MinimizeCommand implements Callable<Integer> {
                                             + "; there is nothing to minimise");
             return (budget.isSpent() ? CliExit.INCONCLUSIVE : CliExit.HELD).code();
         }
+    }
+
+    /** The names of those that are looked at; "" stands for a scenario that has none. */
+    private List<String> variants(Scenario scenario) {
+        if (scenario.variants().isEmpty()) {
+            return List.of("");
+        }
+        return scenarioOptions.variant().isEmpty()
+                ? scenario.variants().stream().map(Variant::name).toList()
+                : List.of(scenarioOptions.variant());
     }
 }

@@ -112,12 +112,7 @@ public final class ScenarioOptions {
         if (variant == null) {
             return scenario;
         }
-        List<String> names = scenario.variants().stream().map(Variant::name).toList();
-        int index = names.indexOf(variant);
-        if (index < 0) {
-            throw new InvalidInputException(file + ": unknown variant \"" + variant + "\"; "
-                    + (names.isEmpty() ? "the scenario has no variants" : NearestMatch.hint(variant, names)));
-        }
+        int index = indexOf(variant, scenario);
         // The command that repeats a replication names its variant, its seed, and that there is one.
         Variant chosen = scenario.variants().get(index);
         lost.excuse(OF_FLAGS);
@@ -135,6 +130,32 @@ public final class ScenarioOptions {
                 .variants()
                 .get(index)
                 .alone();
+    }
+
+    private int indexOf(String name, Scenario scenario) {
+        List<String> names = scenario.variants().stream().map(Variant::name).toList();
+        if (!names.contains(name)) {
+            throw new InvalidInputException(file + ": unknown variant \"" + name + "\"; "
+                    + (names.isEmpty() ? "the scenario has no variants" : NearestMatch.hint(name, names)));
+        }
+        return names.indexOf(name);
+    }
+
+    /**
+     * For a command that was given the folder of a run in place of a file.
+     *
+     * @param recorded the scenario of that run
+     * @throws InvalidInputException if it is to be changed, or has not the variant that is asked for
+     */
+    public void requireOfRun(Scenario recorded) {
+        if (!overrides().isEmpty()) {
+            throw new InvalidInputException(
+                    "a run is taken as it was; for --set, --with, --seed or --replications give "
+                            + file.resolve("scenario.resolved.yaml"));
+        }
+        if (variant != null) {
+            int unused = indexOf(variant, recorded);
+        }
     }
 
     public Path file() {

@@ -4,6 +4,7 @@ import io.omerta.cli.process.BuildInfo;
 import io.omerta.reports.RunReport;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.yaml.TextFile;
+import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
@@ -12,6 +13,7 @@ import io.omerta.scenarios.run.RunComparison;
 import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.TraceFile;
 import io.omerta.sim.agents.llm.Conversations;
+import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +22,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +41,7 @@ public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scena
     /** Answers that were recorded are all there is: nobody is asked twice. */
     private static final List<String> FROM_RECORDINGS = List.of("agents.conversations.mode=replay");
 
-    /** A folder may hold a variant without its name. That decides what is expected of it, and not what happens in it. */
-    private static final List<String> ANY_VARIANT = List.of(Variant.ALONE_KEY + "=unnamed");
+    private static final Pattern VARIANT_OPTION = Pattern.compile(" --variant ([a-z0-9-]+)");
 
     /**
      * @throws InvalidInputException if the directory is not that of a run, or files the scenario needs are gone
@@ -48,7 +53,7 @@ public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scena
         Path home = keepsFiles ? directory : Path.of(recorded.scenarioFile()).resolveSibling("");
         try {
             String text = Files.readString(file);
-            List<String> changes = new ArrayList<>(isOfUnnamedVariant(text) ? ANY_VARIANT : List.of());
+            List<String> changes = new ArrayList<>(namingItsVariant(directory, text));
             Scenario scenario = ScenarioLoader.loadText(file.toString(), text, home, changes);
             if (recordsAnswers(scenario)) {
                 changes.addAll(FROM_RECORDINGS);
@@ -63,9 +68,16 @@ public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scena
         }
     }
 
-    /** The text of a whole scenario lists its variants, even if there are none. */
-    private static boolean isOfUnnamedVariant(String text) {
-        return text.lines().noneMatch(line -> line.startsWith("variants:") || line.startsWith(Variant.ALONE_KEY + ":"));
+    /** Earlier programs wrote the text of one variant without its name, which stands in the command that repeats the run. */
+    private static List<String> namingItsVariant(Path directory, String text) {
+        // The text of a whole scenario lists its variants, even if there are none.
+        if (text.lines().anyMatch(line -> line.startsWith("variants:") || line.startsWith(Variant.ALONE_KEY + ":"))) {
+            return List.of();
+        }
+        RunResult result = result(directory);
+        Matcher option =
+                VARIANT_OPTION.matcher(result == null ? "" : result.manifest().replayCommand());
+        return option.find() ? List.of(Variant.ALONE_KEY + "=\"" + option.group(1) + "\"") : List.of();
     }
 
     private static boolean recordsAnswers(Scenario scenario) {
@@ -108,6 +120,28 @@ public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scena
     /** What the run has measured; null if that is missing or damaged. */
     @Nullable
     RunResult result() {
+        return result(directory);
+    }
+
+    /**
+     * The expectations that the run did not find violated, by their ids; none if its result is missing.
+     *
+     * @param variant whose verdicts count, or "" if the scenario has none
+     */
+    public Set<String> unviolated(String variant) {
+        RunResult result = result();
+        String prefix = variant.isEmpty() ? "" : variant + "/";
+        return result == null
+                ? Set.of()
+                : scenario.variant(variant).expectations().stream()
+                        .map(Expectation::id)
+                        .filter(id -> result.verdicts().stream()
+                                .anyMatch(verdict ->
+                                        verdict.id().equals(prefix + id) && verdict.outcome() != Outcome.VIOLATED))
+                        .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static @Nullable RunResult result(Path directory) {
         try {
             return RunReport.read(directory);
         } catch (IOException | IllegalArgumentException damaged) {

@@ -113,7 +113,9 @@ record PartRun(
                                 : ", " + NumberText.count(result.before()) + " of them from before"));
         if (result.complete()) {
             terminal.out().println("file   " + file);
-            terminal.out().println("merge  omerta merge " + file.getParent() + "   when all parts are there");
+            terminal.out()
+                    .println("merge  " + RunCommandLine.of("merge", file.resolveSibling(""))
+                            + "   when all parts are there");
         }
     }
 }

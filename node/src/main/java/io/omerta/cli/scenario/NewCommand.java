@@ -3,6 +3,7 @@ package io.omerta.cli.scenario;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.run.RunCommandLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ public final class NewCommand implements Callable<Integer> {
             throw new InvalidInputException("cannot write to " + folder + ": " + e.getMessage(), e);
         }
         terminal.out().println("wrote " + folder.resolve(project.source()) + " and " + folder.resolve("scenario.yaml"));
-        terminal.out().println("run it with: omerta run " + folder.resolve("scenario.yaml"));
+        terminal.out().println("run it with: " + RunCommandLine.of("run", folder.resolve("scenario.yaml")));
         terminal.out().println("pom.xml builds and tests a jar of it, for those who want one");
         return CliExit.HELD.code();
     }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code omerta hunt} and {@code omerta minimize} say, and how they end. */
 class HuntCommandTest {
@@ -28,6 +29,21 @@ class HuntCommandTest {
 
     private static final String FAILING =
             SmallScenario.expecting("- {id: quick, metric: gossip.t90, over: every, at_most: 1}");
+
+    /** The delay of the first replication is 127 ms, and the mean of all 159 ms. */
+    private static final String MIXED =
+            """
+            schema_version: 1
+            name: mixed
+            replications: 5
+            duration: 5 s
+            network: {preset: omerta, nodes: 6}
+            workload: {type: ping, interval: 1 s}
+            variants: [{name: early}, {name: late}]
+            expect:
+              - {id: usual, metric: network.delay_mean, at_least: 130}
+              - {id: silent, variant: late, metric: network.sent, over: every, at_most: 0}
+            """;
 
     @TempDir
     Path folder;
@@ -53,6 +69,12 @@ class HuntCommandTest {
         Transcript again = Transcript.ofFiles();
         assertEquals(
                 1, Omerta.run(again.terminal(), "run", folder + "/found.yaml", "--out", folder + "/out"), again.err());
+    }
+
+    @Test
+    void theCommandThatRunsWhatWasFoundIsQuotedForAShell() {
+        assertEquals(1, run("minimize", FAILING, "--runs", "3", "--to", "{}/my find.yaml"), transcript.err());
+        assertTrue(transcript.out().contains("./omerta run '" + folder + "/my find.yaml'\n"), transcript.out());
     }
 
     @Test
@@ -147,8 +169,8 @@ class HuntCommandTest {
         String variants = FAILING + "variants:\n  - {name: many}\n  - {name: none, set: {expect: []}}\n";
         assertEquals(1, run("hunt", variants, "--runs", "3", "--to", "{}/found"), transcript.err());
 
-        assertTrue(transcript.out().contains("many  quick "), transcript.out());
-        assertTrue(transcript.out().contains("none  nothing "), transcript.out());
+        assertTrue(transcript.out().contains("many     quick "), transcript.out());
+        assertTrue(transcript.out().contains("none     nothing "), transcript.out());
         assertTrue(transcript.out().endsWith("1 of 2 variants violate something\n"), transcript.out());
         assertTrue(Files.exists(folder.resolve("found/minimal-many.yaml")));
     }
@@ -157,6 +179,37 @@ class HuntCommandTest {
     void thereIsNothingToMinimiseWhereNothingIsViolated() {
         assertEquals(0, run("minimize", SmallScenario.GOSSIP), transcript.err());
         assertEquals("small: nothing is violated; there is nothing to minimise\n", transcript.out());
+    }
+
+    private int minimizeRunOf(String variant, String... options) {
+        List<String> all = new ArrayList<>(
+                List.of("minimize", folder + "/out/latest", "--runs", "30", "--to", folder + "/found.yaml"));
+        all.addAll(List.of(options));
+        Path file = SmallScenario.write(folder, "mixed.yaml", MIXED);
+        List<String> first = new ArrayList<>(List.of("run", file.toString(), "--out", folder + "/out"));
+        first.addAll(variant.isEmpty() ? List.of() : List.of("--variant", variant));
+        assertEquals(1, Omerta.run(Transcript.ofFiles().terminal(), first.toArray(String[]::new)));
+        return Omerta.run(transcript.terminal(), all.toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "late"})
+    void aRunIsMinimisedToWhatItViolatedAndNotToAMeanThatItMet(String variant) {
+        assertEquals(1, minimizeRunOf(variant), transcript.err());
+        assertTrue(transcript.err().contains("silent is violated with seed"), transcript.err());
+    }
+
+    @Test
+    void aMeanThatOneReplicationOfAFileMissesIsToldAsSuch() {
+        assertEquals(1, run("minimize", MIXED, "--runs", "30", "--to", "{}/found.yaml"), transcript.err());
+        assertTrue(transcript.err().contains("usual is violated with seed"), transcript.err());
+        assertTrue(transcript.err().contains("may hold of them"), transcript.err());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--variant, early, 0", "--variant, erly, 3", "--seed, 7, 3", "--set, network.nodes=9, 3"})
+    void noOptionIsPassedOverForARun(String option, String value, int exit) {
+        assertEquals(exit, minimizeRunOf("", option, value), transcript.err());
     }
 
     @Test

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,19 @@ public final class FirstFailure {
      * @return null if none fails within the budget
      */
     public static @Nullable Failing of(Scenario scenario, Path directory, @Nullable String property, Trials trials) {
+        return of(scenario, directory, property, Set.of(), trials);
+    }
+
+    /**
+     * The same where it is known which expectations are not violated by all replications together.
+     *
+     * @param met their ids; a replication that is beyond what is expected on average is no failure then
+     */
+    public static @Nullable Failing of(
+            Scenario scenario, Path directory, @Nullable String property, Set<String> met, Trials trials) {
+        Predicate<String> wanted = property == null
+                ? id -> met.stream().map(FirstFailure::named).noneMatch(id::equals)
+                : named(property)::equals;
         // What is expected of any one replication fails only if it fails in all.
         Map<String, Failing> inAll = new LinkedHashMap<>();
         for (int replication = 0; replication < scenario.replications(); replication++) {
@@ -54,7 +69,7 @@ public final class FirstFailure {
             }
             inAll.keySet().removeIf(id -> trial.of(id) == null);
             for (Trial.Violation violation : trial.violated()) {
-                if (property == null || named(property).equals(violation.id())) {
+                if (wanted.test(violation.id())) {
                     Failing failing = new Failing(expectingOnly(draft, violation.id()), violation, trial.events());
                     if (!isOfAny(draft, violation.id())) {
                         return failing;
@@ -66,6 +81,13 @@ public final class FirstFailure {
             }
         }
         return inAll.values().stream().findFirst().orElse(null);
+    }
+
+    /** Whether a property is about all replications together, so that one may count against it while it holds. */
+    public static boolean isOfAll(Scenario scenario, String property) {
+        return scenario.expectations().stream()
+                .filter(each -> named(each.id()).equals(property))
+                .anyMatch(each -> each.over() != Expectation.Over.EVERY && each.over() != Expectation.Over.ANY);
     }
 
     private static boolean isOfAny(ScenarioDraft draft, String property) {

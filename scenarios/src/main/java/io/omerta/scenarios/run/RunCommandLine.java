@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,6 +48,11 @@ public record RunCommandLine(List<String> arguments, String file, String variant
             command.append(" --only ").append(quoted(String.join(",", only)));
         }
         return withChanges(command, overrides);
+    }
+
+    /** A command of this program for a file or folder, such as {@code merge}, as it is typed where the program was started. */
+    public static String of(String name, Path place) {
+        return command(name).append(quoted(place.toString())).toString();
     }
 
     /** A whole sweep again. */

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.run;
 
-import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.record.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,13 +26,6 @@ public final class Warnings {
         return sentences(result).stream()
                 .map(sentence -> note(result.scenario() + ": " + sentence))
                 .toList();
-    }
-
-    /** Of a scenario that is swept, which is done without its variants. */
-    public static List<String> ofSwept(Scenario scenario) {
-        return scenario.variants().isEmpty()
-                ? List.of()
-                : List.of(note("a sweep leaves out the variants; take one of them with --variant"));
     }
 
     /** @param points results of a sweep, by the names of their points */

@@ -68,7 +68,6 @@ final class SensitivityReport {
 
     private List<String> notes(boolean complete) {
         List<String> notes = new ArrayList<>(scenario.report().notes());
-        notes.addAll(Warnings.ofSwept(scenario));
         // Every point sets every key, but maybe to its default. After as many points as there are keys, each has moved.
         IntStream.of(0, sensitivity.factors().size())
                 .mapToObj(point -> IdleSettings.of(sweep.points().get(point).scenario()))

@@ -63,7 +63,6 @@ public final class SweepReport {
                         : List.of(),
                 Stream.of(
                                 scenario.report().notes(),
-                                Warnings.ofSwept(scenario),
                                 report.warnings(),
                                 complete ? report.idleAxes() : List.<String>of())
                         .flatMap(List::stream)

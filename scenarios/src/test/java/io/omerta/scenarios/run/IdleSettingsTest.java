@@ -217,9 +217,6 @@ class IdleSettingsTest {
                 "workload.metered.dealt=1 cr");
         String warning = "workload.metered.dealt has no effect: only version 2 of the protocol (\"version: 2\") has it";
         assertEquals(List.of("Warning: in old, " + warning), IdleSettings.of(compared));
-        assertEquals(
-                List.of("Warning: a sweep leaves out the variants; take one of them with --variant"),
-                Warnings.ofSwept(compared));
     }
 
     @Test
