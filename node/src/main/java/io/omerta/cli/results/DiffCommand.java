@@ -85,7 +85,10 @@ public final class DiffCommand implements Callable<Integer> {
             return CliExit.VIOLATED;
         }
         if (common == 0) {
-            terminal.out().println("nothing to compare: no replication of one run is in the other");
+            terminal.out()
+                    .println(
+                            "nothing to compare: no replication of one run is in the other; they are paired by variant and number,"
+                                    + " so give both runs a --variant, or neither");
             return CliExit.INCONCLUSIVE;
         }
         terminal.out()

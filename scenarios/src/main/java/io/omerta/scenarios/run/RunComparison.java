@@ -6,7 +6,9 @@ import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.replication.Replications;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -86,13 +88,12 @@ public final class RunComparison {
      * @return the first difference, or null if every trace that both have is the same
      */
     public static @Nullable Divergence compare(Side one, Side two) {
+        Map<List<Object>, ReplicationRecord> others = new HashMap<>();
+        two.traces().forEach(replication -> others.put(place(replication), replication));
         for (ReplicationRecord mine : one.traces()) {
-            for (ReplicationRecord theirs : two.traces()) {
-                if (mine.variant().equals(theirs.variant())
-                        && mine.trace().index() == theirs.trace().index()
-                        && !mine.trace().sha256().equals(theirs.trace().sha256())) {
-                    return locate(one, mine, two, theirs);
-                }
+            ReplicationRecord theirs = others.get(place(mine));
+            if (theirs != null && !mine.trace().sha256().equals(theirs.trace().sha256())) {
+                return locate(one, mine, two, theirs);
             }
         }
         return null;
