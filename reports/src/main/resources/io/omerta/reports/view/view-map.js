@@ -119,8 +119,35 @@ var map = {
     });
     pen.fillStyle = soft;
     pen.font = "12px system-ui";
-    if (data.nodes.length <= 12) layout.spots.forEach((spot, node) => pen.fillText(data.nodes[node], x(spot) + 8, y(spot) + 4));
+    if (data.nodes.length <= 12) map.name(pen, data.nodes, layout.spots.map((spot) => [x(spot), y(spot)]));
     pen.fillText(under.toLocaleString("en") + (under === 1 ? " message" : " messages") + " on the way", 4, height - 6);
+  },
+
+  /** Where the names of nodes begin: each to the right of its point, or as little above or below as it takes to cover nothing. */
+  labels(points, widths) {
+    const taken = points.map(([x, y]) => ({ left: x - 4, right: x + 4, y }));
+    return points.map(([x, y], node) => {
+      const label = { left: x + 8, right: x + 8 + widths[node], y };
+      const covers = (other) => other.left < label.right && label.left < other.right && Math.abs(other.y - label.y) < 12;
+      for (let step = 1; taken.some(covers); step++) label.y = y + (step % 2 ? 2 : -2) * step;
+      taken.push(label);
+      return [label.left, label.y];
+    });
+  },
+
+  /** Writes the names, with a line to its point from each that had to give way. */
+  name(pen, names, points) {
+    pen.strokeStyle = pen.fillStyle;
+    map.labels(points, names.map((name) => pen.measureText(name).width)).forEach(([x, y], node) => {
+      pen.fillText(names[node], x, y + 4);
+      if (y === points[node][1]) return;
+      pen.globalAlpha = 0.4;
+      pen.beginPath();
+      pen.moveTo(points[node][0], points[node][1]);
+      pen.lineTo(x - 1, y);
+      pen.stroke();
+      pen.globalAlpha = 1;
+    });
   },
 
   /** The node nearest to a point of the canvas, or -1. */

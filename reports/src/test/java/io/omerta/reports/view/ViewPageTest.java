@@ -57,6 +57,16 @@ final class ViewPageTest {
     }
 
     @Test
+    void namesOfNodesThatStandTogetherDoNotCoverEachOther(@TempDir Path folder) throws Exception {
+        String seen = after(
+                ViewPage.html(recording("a crowd")),
+                "map.labels([[100, 50], [101, 52], [99, 51], [300, 50]], [40, 40, 40, 40]).forEach(place => say(place.join(' ')));",
+                folder);
+
+        assertEquals(List.of("108 50", "109 62", "107 35", "308 50"), Browser.said(seen));
+    }
+
+    @Test
     void aStepLeadsToItsCauseAndTellsWhichGuardKeptItBack(@TempDir Path folder) throws Exception {
         String seen = after(
                 ViewPage.html(recording("a session")),
