@@ -1,4 +1,4 @@
-# Rules for Prometheus: rule_files: [alerts.yaml]
+# Rules for Prometheus: rule_files: [alerts.yaml]. OmertaDown needs the nodes to be scraped by a job that is named "omerta".
 groups:
   - name: omerta
     rules:
