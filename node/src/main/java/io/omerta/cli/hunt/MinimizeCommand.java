@@ -88,6 +88,7 @@ public final class MinimizeCommand implements Callable<Integer> {
                     progress.println(failing.violation().id() + " is violated with seed "
                             + failing.draft().value("seed") + (variant.isEmpty() ? "" : " in variant " + variant));
                     if (run == null
+                            && property == null
                             && each.replications() > 1
                             && FirstFailure.isOfAll(each, failing.violation().id())) {
                         progress.println("it is expected of all replications together, and may hold of them;"

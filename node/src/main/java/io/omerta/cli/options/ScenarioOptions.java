@@ -112,7 +112,8 @@ public final class ScenarioOptions {
         if (variant == null) {
             return scenario;
         }
-        int index = indexOf(variant, scenario);
+        requireVariant(variant, scenario);
+        int index = names(scenario).indexOf(variant);
         // The command that repeats a replication names its variant, its seed, and that there is one.
         Variant chosen = scenario.variants().get(index);
         lost.excuse(OF_FLAGS);
@@ -132,13 +133,16 @@ public final class ScenarioOptions {
                 .alone();
     }
 
-    private int indexOf(String name, Scenario scenario) {
-        List<String> names = scenario.variants().stream().map(Variant::name).toList();
+    private static List<String> names(Scenario scenario) {
+        return scenario.variants().stream().map(Variant::name).toList();
+    }
+
+    private void requireVariant(String name, Scenario scenario) {
+        List<String> names = names(scenario);
         if (!names.contains(name)) {
             throw new InvalidInputException(file + ": unknown variant \"" + name + "\"; "
                     + (names.isEmpty() ? "the scenario has no variants" : NearestMatch.hint(name, names)));
         }
-        return names.indexOf(name);
     }
 
     /**
@@ -154,7 +158,7 @@ public final class ScenarioOptions {
                             + file.resolve("scenario.resolved.yaml"));
         }
         if (variant != null) {
-            int unused = indexOf(variant, recorded);
+            requireVariant(variant, recorded);
         }
     }
 

@@ -102,7 +102,8 @@ final class VariantDifferences {
                 "Each variant minus " + baseline
                         + ", replication by replication under the same seeds: the mean difference"
                         + " and half the width of its confidence interval. p is the probability of such a difference"
-                        + " by luck alone (paired t test; sign test where all differences are equal), Holm-adjusted: calling all differences with p below 0.05 real"
+                        + " by luck alone (paired t test; sign test where all differences are equal),"
+                        + " Holm-adjusted: calling all differences with p below 0.05 real"
                         + " errs anywhere in this table of " + rows.size() + " with a probability of at most 0.05. The"
                         + " variance ratio is what is left of the variance of the difference, compared with independent"
                         + " seeds.",
