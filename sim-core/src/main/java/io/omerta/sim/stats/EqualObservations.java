@@ -20,7 +20,7 @@ public final class EqualObservations {
 
     /** The probability that so many observations lie on one side of their median, on whichever. */
     public static double pValue(long count) {
-        return Math.min(1, Math.pow(0.5, count - 1.0));
+        return Math.min(1, StrictMath.pow(0.5, count - 1.0));
     }
 
     /** How many of them show a difference as surely as many observations do that are so many standard errors away. */
