@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -75,15 +76,17 @@ public final class MinimizeCommand implements Callable<Integer> {
         Path directory = run == null ? scenarioOptions.directory() : run.scenarioDirectory();
         UnmeasuredMetric.refuseProperties(scenario, property == null ? List.of() : List.of(property), "--property");
         foundFile.refuseTaken(false);
+        List<String> variants = variants(scenario);
+        Map<String, Set<String>> met = run == null ? Map.of() : run.unviolated(variants);
         try (Interruption interruption = new Interruption(terminal);
                 ProgressLine progress = new ProgressLine(terminal)) {
             Budget budget = new Budget(runs, time.toNanos(), ProcessorTime::nanos, interruption.token());
             Trials trials = new Trials(budget);
-            for (String variant : variants(scenario)) {
+            for (String variant : variants) {
                 Scenario each = scenario.variant(variant);
                 progress.update(() -> "looking for a run that fails");
-                Failing failing = FirstFailure.of(
-                        each, directory, property, run == null ? Set.of() : run.unviolated(variant), trials);
+                Failing failing =
+                        FirstFailure.of(each, directory, property, met.getOrDefault(variant, Set.of()), trials);
                 if (failing != null) {
                     progress.println(failing.violation().id() + " is violated with seed "
                             + failing.draft().value("seed") + (variant.isEmpty() ? "" : " in variant " + variant));

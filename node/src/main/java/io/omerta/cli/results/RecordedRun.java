@@ -15,6 +15,7 @@ import io.omerta.scenarios.run.TraceFile;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
+import io.omerta.sim.record.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -124,21 +125,25 @@ public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scena
     }
 
     /**
-     * The expectations that the run did not find violated, by their ids; none if its result is missing.
+     * The ids of the expectations that the run did not find violated, by variant; none if its result is missing.
      *
-     * @param variant whose verdicts count, or "" if the scenario has none
+     * @param variants their names; "" stands for a scenario that has none
      */
-    public Set<String> unviolated(String variant) {
+    public Map<String, Set<String>> unviolated(List<String> variants) {
         RunResult result = result();
-        String prefix = variant.isEmpty() ? "" : variant + "/";
-        return result == null
-                ? Set.of()
-                : scenario.variant(variant).expectations().stream()
-                        .map(Expectation::id)
-                        .filter(id -> result.verdicts().stream()
-                                .anyMatch(verdict ->
-                                        verdict.id().equals(prefix + id) && verdict.outcome() != Outcome.VIOLATED))
-                        .collect(Collectors.toUnmodifiableSet());
+        if (result == null) {
+            return Map.of();
+        }
+        Set<String> met = result.verdicts().stream()
+                .filter(verdict -> verdict.outcome() != Outcome.VIOLATED)
+                .map(Verdict::id)
+                .collect(Collectors.toSet());
+        return variants.stream()
+                .collect(Collectors.toMap(
+                        variant -> variant, variant -> scenario.variant(variant).expectations().stream()
+                                .map(Expectation::id)
+                                .filter(id -> met.contains(variant.isEmpty() ? id : variant + "/" + id))
+                                .collect(Collectors.toSet())));
     }
 
     private static @Nullable RunResult result(Path directory) {

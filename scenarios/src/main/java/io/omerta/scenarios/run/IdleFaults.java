@@ -5,7 +5,7 @@ import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.stats.Observation;
-import io.omerta.sim.study.ReplicationFindings;
+import io.omerta.sim.study.Study;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,11 +15,9 @@ final class IdleFaults {
     private IdleFaults() {}
 
     /** A note for each. */
-    static List<String> of(String variant, Scenario scenario, List<ReplicationFindings> findings) {
+    static List<String> of(String variant, Scenario scenario, Study study) {
         List<String> notes = new ArrayList<>();
-        double endSeconds = findings.stream()
-                .flatMap(finding -> finding.observations().stream())
-                .filter(observation -> observation.name().equals("run.virtual_time"))
+        double endSeconds = study.observations("run.virtual_time").stream()
                 .mapToDouble(Observation::value)
                 .max()
                 .orElse(Double.POSITIVE_INFINITY);

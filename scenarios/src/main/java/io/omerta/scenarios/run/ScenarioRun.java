@@ -165,11 +165,12 @@ public final class ScenarioRun {
         Map<String, List<ReplicationFindings>> findings = new LinkedHashMap<>();
         for (Part part : parts) {
             findings.put(part.variant(), part.findings());
-            warnings.addAll(IdleFaults.of(part.variant(), part.scenario(), part.findings()));
+            Study study = new Study(part.findings(), part.scenario().confidence());
+            warnings.addAll(IdleFaults.of(part.variant(), part.scenario(), study));
             List<String> undone =
                     part.findings().stream().map(ReplicationFindings::undone).toList();
             List<String> own = new ArrayList<>(EarlyEnds.of(part.scenario(), undone));
-            own.addAll(UnheardModels.of(part.scenario(), part.findings()));
+            own.addAll(UnheardModels.of(part.scenario(), study));
             sentences.put(part.variant(), own);
         }
         warnings.addAll(Warnings.once(sentences, "variants"));

@@ -5,7 +5,7 @@ import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.stats.Observation;
-import io.omerta.sim.study.ReplicationFindings;
+import io.omerta.sim.study.Study;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +15,7 @@ final class UnheardModels {
     private UnheardModels() {}
 
     /** A sentence for each such agent. */
-    static List<String> of(Scenario scenario, List<ReplicationFindings> findings) {
+    static List<String> of(Scenario scenario, Study study) {
         if (!(scenario.subject() instanceof Subject.Mesh mesh)) {
             return List.of();
         }
@@ -23,7 +23,7 @@ final class UnheardModels {
         List<String> sentences = new ArrayList<>();
         for (AgentSpec member : members) {
             String metrics = members.size() > 1 ? "agents." + member.name() : "agents";
-            long unusable = member.mind() instanceof LlmMind ? sum(findings, metrics + ".invalid") : 0;
+            long unusable = member.mind() instanceof LlmMind ? sum(study, metrics + ".invalid") : 0;
             if (unusable > 0) {
                 sentences.add(String.format(
                         Locale.ROOT,
@@ -31,16 +31,14 @@ final class UnheardModels {
                                 + " fallback decided instead; with \"fallback: fail\" the run says why",
                         member.name(),
                         unusable,
-                        sum(findings, metrics + ".decisions")));
+                        sum(study, metrics + ".decisions")));
             }
         }
         return sentences;
     }
 
-    private static long sum(List<ReplicationFindings> findings, String metric) {
-        return Math.round(findings.stream()
-                .flatMap(finding -> finding.observations().stream())
-                .filter(observation -> observation.name().equals(metric))
+    private static long sum(Study study, String metric) {
+        return Math.round(study.observations(metric).stream()
                 .mapToDouble(Observation::value)
                 .sum());
     }
