@@ -1,5 +1,6 @@
 package io.omerta.protocol.language.bind;
 
+import io.omerta.protocol.language.model.Builtin;
 import io.omerta.protocol.language.model.EnumModel;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.language.model.ParameterModel;
@@ -179,6 +180,18 @@ final class NameTerms {
             String qualified = wanted.name() + "." + name;
             log.add(Diagnostic.of(Code.E24, reference.span(), "a state is named with its actor: `" + qualified + "`")
                     .withFix(Fix.replace("write `" + qualified + "`", reference.span(), qualified)));
+            return;
+        }
+        if (symbols.functionNames().contains(name)
+                || symbols.natives().containsKey(name)
+                || Builtin.named(name)
+                        .filter(builtin -> builtin.name().equals(name))
+                        .isPresent()) {
+            log.add(
+                    Code.E24,
+                    reference.span(),
+                    "`" + name + "` is a function; call it. At the end of a guard `()` stands for no actions: write `("
+                            + name + "())` there");
             return;
         }
         UnknownName.tell(log, Code.E24, reference.span(), name, "known here", log.isLong() ? List.of() : known());

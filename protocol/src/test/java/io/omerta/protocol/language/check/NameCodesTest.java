@@ -122,6 +122,7 @@ class NameCodesTest {
                     """
                     ACTION  | count = «countt»                                                   | `countt` is not known here; did you mean `count`?
                     ACTION  | count = «nowhere_at_all»                                           | `nowhere_at_all` is not known here; none of the 16 has a similar name
+                    ACTION  | ok = «NOW» == null                                                 | `NOW` is a function; call it. At the end of a guard `()` stands for no actions: write `(NOW())` there
                     ACTION  | «cuont» = 1                                                        | `cuont` is not a variable of `Buyer`; did you mean `count`?
                     ACTION  | SEND(seller, ASK { «amout» 1 })                                    | `amout` is not a field of `ASK`; there are `count`, `terms` and `timestamp`
                     ACTION  | count = terms.«amont»                                              | `amont` is not a field of `Terms`; did you mean `amount`?
