@@ -189,8 +189,14 @@ final class ActorGraph {
         return minded[state];
     }
 
-    /** The same where a message cannot always stay in flight until a state that would ignore it has been left. */
-    long mindedInHaste(int state) {
-        return minded[state] | (awaited[state] & ignoredEarly);
+    /**
+     * The same where a message cannot always stay in flight until it is wanted. It may meet a state that ignores it; and of
+     * two that have to wait, the one that came first is taken first.
+     *
+     * @param available bits of the messages that wait or are on their way
+     */
+    long mindedInHaste(int state, long available) {
+        boolean queues = (available & awaited[state] & ~minded[state]) != 0;
+        return minded[state] | (queues ? awaited[state] : awaited[state] & ignoredEarly);
     }
 }

@@ -20,6 +20,9 @@ final class ActorState {
     /** Timers that run, a bit for each. */
     final long armed;
 
+    /** Whether a timer has run out and waits for its guard: it may fire after any input. */
+    final boolean hasExpiredTimer;
+
     /** Place of its state among the actor's. */
     final int state;
 
@@ -68,6 +71,7 @@ final class ActorState {
         this.member = member;
         this.place = member.place();
         this.armed = configuration.armedTimers();
+        this.hasExpiredTimer = configuration.expiredTimers() != 0;
         this.sound = member.byzantine();
         this.configuration = configuration;
         this.state = configuration.stateNumber();

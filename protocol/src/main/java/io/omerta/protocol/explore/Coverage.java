@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** What an exploration has come by, and what it has noticed on the way. */
 final class Coverage {
@@ -100,6 +101,14 @@ final class Coverage {
                             actor.member.role() + " keeps " + waiting.message().name() + " for ever in "
                                     + actor.state().name()));
         }
+    }
+
+    /** The reactions that were taken. */
+    List<Reaction> taken() {
+        return IntStream.range(0, counts.length)
+                .filter(number -> counts[number] > 0)
+                .mapToObj(reactions::get)
+                .toList();
     }
 
     /** Counts something. */

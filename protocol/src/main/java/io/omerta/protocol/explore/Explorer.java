@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,11 @@ public final class Explorer {
      * @param faults that each run may have
      */
     public Report explore(Faults faults, Bounds bounds, Reduction reduction, Progress progress) {
+        return explore(faults, bounds, reduction, progress, coverage -> {});
+    }
+
+    /** @param covered is shown what the search has come by */
+    Report explore(Faults faults, Bounds bounds, Reduction reduction, Progress progress, Consumer<Coverage> covered) {
         boolean reduced = reduction != Reduction.NONE;
         Successors successors = successors();
         Checks checks = checks();
@@ -89,6 +95,7 @@ public final class Explorer {
             search = new BreadthFirst(successors, vain, arrivals, stubborn, checks, coverage);
             found = search.run(beginnings(successors, faults), bounds, progress);
         } while (search.isOutdated());
+        covered.accept(coverage);
         noticeCuts(coverage, checks);
         return new Report(
                 search.states(),

@@ -41,6 +41,9 @@ final class ListOrder {
     /** For what a list is made of, what the lists are made of that it is mapped to. */
     private final Map<String, Set<String>> mapped = new LinkedHashMap<>();
 
+    /** By message that is counted in groups, the fields that name its voter: only the first of each voter counts. */
+    private final Map<String, Set<Integer>> voters = new LinkedHashMap<>();
+
     private final boolean crashes;
     private boolean everything;
     private boolean comparesIdentities;
@@ -70,7 +73,7 @@ final class ListOrder {
         while (more) {
             more = false;
             for (Map.Entry<String, Set<String>> entry : mapped.entrySet()) {
-                if (entry.getValue().stream().anyMatch(ordered::contains)) {
+                if (entry.getValue().stream().anyMatch(made -> ordered.contains(made) || voters.containsKey(made))) {
                     more |= ordered.add(entry.getKey());
                 }
             }
@@ -83,7 +86,15 @@ final class ListOrder {
             return everything;
         }
         Value first = list.get(0);
-        return ordered.contains(first instanceof Struct struct ? struct.shape().name() : holding(first.kind()));
+        String held = first instanceof Struct struct ? struct.shape().name() : holding(first.kind());
+        return ordered.contains(held)
+                || voters.getOrDefault(held, Set.of()).stream().anyMatch(field -> repeats(list, field));
+    }
+
+    /** Whether two records of a list agree in a field. */
+    private static boolean repeats(ValueList records, int field) {
+        Set<Value> seen = new LinkedHashSet<>();
+        return !records.elements().stream().allMatch(record -> seen.add(((Struct) record).get(field)));
     }
 
     /** Whether exchanging members of a role for one another may make a difference. */
@@ -192,6 +203,8 @@ final class ListOrder {
                 optional(collect.condition());
                 if (collect.agreement() != null) {
                     outside(collect.agreement());
+                    voters.computeIfAbsent(collect.message().body().name(), name -> new LinkedHashSet<>())
+                            .add(collect.voterField());
                 }
             }
         }

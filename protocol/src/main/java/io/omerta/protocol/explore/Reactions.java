@@ -302,7 +302,7 @@ final class Reactions {
                 misaddressed,
                 isLast,
                 isRefusal,
-                isRefusal && (notAwaited != null || actor.isAtEnd()),
+                isRefusal && answers.isEmpty() && (notAwaited != null || actor.isAtEnd()),
                 answers.toArray(NO_ANSWERS),
                 sent.isEmpty()
                         ? Flight.empty()

@@ -15,7 +15,8 @@ import java.util.List;
  * are: then each of their moves, faults included, could as well have come before what the others did meanwhile. A message
  * that waits for a later state comes to the same as one that arrives there, but see {@link #minded}. At least one of
  * these moves must stay possible whatever the others do, so that no end is missed; none may change what invariants of
- * several members see; and none may ask a host what others could ask it too. That nobody is put off for ever, the search
+ * several members see; none may ask a host what others could ask it too; and none may send to another member whose fault
+ * could meet the letter. That nobody is put off for ever, the search
  * itself takes care of.
  */
 final class StubbornSets {
@@ -147,7 +148,7 @@ final class StubbornSets {
             untried &= untried - 1;
             if (members != everybody && members != refused) {
                 successors.list(state, members, moves);
-                if (suffice(state, moves)) {
+                if (suffice(state, members, moves)) {
                     return true;
                 }
                 refused = members;
@@ -190,15 +191,17 @@ final class StubbornSets {
         }
         StructuralHash hash = new StructuralHash().add(state.called);
         long states = (state.faults.lies() > 0 ? 1 : 0) + (doFaultsSeeFlight(state) ? 2 : 0);
+        long expired = 0;
         for (ActorState actor : state.actors) {
             hash.add(available[actor.place]);
+            expired |= actor.hasExpiredTimer ? 1L << actor.place : 0;
             states = states * Long.SIZE + actor.state;
             if (actor.place % STATES_IN_WORD == STATES_IN_WORD - 1) {
                 hash.add(states);
                 states = 0;
             }
         }
-        hash.add(states);
+        hash.add(states).add(expired);
         return rows.add(hash.high(), hash.low());
     }
 
@@ -234,10 +237,13 @@ final class StubbornSets {
     private long minded(SystemState state, int place) {
         ActorGraph graph = graphs.get(place);
         int at = state.actors[place].state;
+        if (state.actors[place].hasExpiredTimer) {
+            return graph.received; // it is tried again after any input
+        }
         if (doFaultsSeeFlight(state)) {
             return graph.awaited(at);
         }
-        return lateTimers || ordered ? graph.mindedInHaste(at) : graph.minded(at);
+        return lateTimers || ordered ? graph.mindedInHaste(at, available[place]) : graph.minded(at);
     }
 
     /** A crash loses all that is on its way, and a repetition queues behind it. */
@@ -295,7 +301,7 @@ final class StubbornSets {
         return switch (edge.cause()) {
             case AUTO, COLLECT -> true;
             case MESSAGE -> (arriving >>> edge.message() & 1) != 0;
-            case TIMEOUT -> !lateTimers;
+            case TIMEOUT -> !lateTimers || state.actors[place].hasExpiredTimer;
             case TRIGGER -> isCallLeft(state, place, edge.trigger());
         };
     }
@@ -316,7 +322,7 @@ final class StubbornSets {
      *
      * @param moves all that the chosen members can do
      */
-    private boolean suffice(SystemState state, Moves moves) {
+    private boolean suffice(SystemState state, long chosen, Moves moves) {
         boolean isOneSure = false;
         for (int i = 0; i < moves.size(); i++) {
             long move = moves.get(i);
@@ -326,11 +332,24 @@ final class StubbornSets {
             // An input that is interrupted is among the moves as a whole one, too.
             isOneSure |= Moves.kind(move) == Moves.DELIVER || Moves.kind(move) == Moves.EXPIRE;
             Reaction reaction = successors.reaction(move);
-            if (reaction != null && (visibility.isVisible(reaction) || asksForAll(state, reaction))) {
+            if (reaction != null
+                    && (visibility.isVisible(reaction)
+                            || asksForAll(state, reaction)
+                            || (doFaultsSeeFlight(state) && sendsBeyond(chosen, reaction)))) {
                 return false;
             }
         }
         return isOneSure;
+    }
+
+    /** Such a letter may leave just after a fault of its recipient, which it would not escape if it left before. */
+    private static boolean sendsBeyond(long chosen, Reaction reaction) {
+        for (long word : reaction.words()) {
+            if ((chosen >>> Flight.to(word) & 1) == 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether a host is asked for the first time what every host answers alike. */

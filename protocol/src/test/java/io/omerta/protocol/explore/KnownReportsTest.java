@@ -46,7 +46,7 @@ class KnownReportsTest {
     @CsvSource({
         "NONE, 196351 states 466970 moves 878c72d3",
         "STATES, 163025 states 420586 moves 1db8dbc5",
-        "STATES_AND_ORDERS, 159338 states 370578 moves 669bd0df"
+        "STATES_AND_ORDERS, 160238 states 384700 moves edf51b55"
     })
     void statesMovesNoticesAndCounterexamplesAreTheKnownOnes(Reduction reduction, String expected) {
         long states = 0;

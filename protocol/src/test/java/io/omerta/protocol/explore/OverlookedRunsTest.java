@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Violations that take one particular run, which no reduction may leave out. */
 class OverlookedRunsTest {
@@ -264,5 +266,187 @@ class OverlookedRunsTest {
                         .replaceAll("(?s)invariant.*", ""))
                 .withByzantine(Protocols.counts("Server", 1));
         assertViolated("no fault", setup, new Faults(0, 0, 0, 1));
+    }
+
+    /** First sends ONE to a receiver, and tells Second to send TWO and LAST. */
+    private static Setup relayed(String receiver, String second) {
+        return Protocols.setup(
+                """
+                transaction 87 "Relayed"
+                parameters ( SHORT = 1 second  PATIENCE = 5 seconds )
+                native function lucky() -> bool "omerta.test"
+                message GO from First to [Second] ( receiver peer_id )
+                message ONE from First to [Receiver] ( receiver peer_id )
+                message OPEN from First to [Receiver] ( receiver peer_id )
+                message TWO from Second to [Receiver] ( receiver peer_id )
+                actor Receiver ( %s )
+                actor Second ( store ( receiver peer_id ) %s )
+                actor First (
+                    store ( receiver peer_id  second peer_id )
+                    trigger go(receiver peer_id, second peer_id) in [IDLE]
+                    state IDLE initial idle
+                    state WAITING
+                    state DONE terminal
+                    IDLE -> WAITING on go ( store receiver, second )
+                    WAITING -> DONE on timeout(PATIENCE) ( SEND(receiver, ONE)  SEND(receiver, OPEN)  SEND(second, GO) )
+                )
+                invariant Unhurt ( ALL(Receiver, r => r.state != Receiver.HURT) )
+                """
+                        .formatted(receiver, second));
+    }
+
+    private static final String RELAY =
+            """
+            state IDLE initial idle
+            state DONE terminal
+            IDLE -> DONE on GO ( store receiver  SEND(receiver, TWO) )
+            """;
+
+    @Test
+    void messagesThatMustWaitForALateTimerDoSoInEitherOrder() {
+        Setup setup = relayed(
+                """
+                state IDLE initial idle
+                state BUSY
+                state READY idle
+                state DONE terminal
+                state HURT terminal
+                IDLE -> BUSY on OPEN
+                BUSY -> READY on timeout(PATIENCE)
+                READY -> DONE on ONE
+                READY -> HURT on TWO
+                """,
+                RELAY);
+        assertViolated("invariant Unhurt", setup.withTimers(Setup.Timers.LATE), Faults.NONE);
+        assertViolated("invariant Unhurt", setup.withTimers(Setup.Timers.TICKS), Faults.NONE);
+    }
+
+    @Test
+    void aMessageThatMustWaitInAnOrderedChannelMayDoSoBehindThatOfAnother() {
+        Setup setup = relayed(
+                """
+                state IDLE initial idle
+                state READY idle
+                state DONE terminal
+                state HURT terminal
+                IDLE -> READY on OPEN
+                READY -> DONE on ONE
+                READY -> HURT on TWO
+                """,
+                RELAY);
+        assertViolated("invariant Unhurt", setup.withOrderedChannels(true), Faults.NONE);
+    }
+
+    @Test
+    void aTimerThatWaitsForItsGuardSendsWhileOtherMessagesAreInFlight() {
+        Setup setup = relayed(
+                """
+                state IDLE initial idle
+                state DONE terminal
+                state HURT terminal
+                IDLE -> DONE on ONE
+                IDLE -> DONE on OPEN
+                IDLE -> HURT on TWO
+                """,
+                """
+                state IDLE initial idle
+                state DONE terminal
+                IDLE -> IDLE on GO ( store receiver )
+                IDLE -> DONE on timeout(SHORT) when receiver != null ( SEND(receiver, TWO) )
+                """);
+        assertViolated("invariant Unhurt", setup.withTimers(Setup.Timers.TICKS), Faults.NONE);
+    }
+
+    /** A receiver whose timer runs out before its guard holds, and which awaits no TWO. */
+    private static Setup wakened(String guard, String more) {
+        return relayed(
+                        """
+                        store ( since timestamp )
+                        state NEW initial
+                        state IDLE idle
+                        state DONE terminal
+                        state HURT terminal
+                        NEW -> IDLE auto ( since = NOW() )
+                        IDLE -> HURT on timeout(SHORT) when NOW() - since >= PATIENCE and (%s)
+                        %s
+                        """
+                                .formatted(guard, more),
+                        RELAY)
+                .withTimers(Setup.Timers.TICKS);
+    }
+
+    @Test
+    void aMessageThatNobodyAwaitsLetsATimerTryItsGuardAgain() {
+        assertViolated("invariant Unhurt", wakened("true", "IDLE -> DONE on ONE  IDLE -> DONE on OPEN"), Faults.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lucky()", "not lucky()"})
+    void aMessageIsNotInVainIfAHostCanAnswerOtherwise(String guard) {
+        assertViolated(
+                "invariant Unhurt", wakened(guard, "IDLE -> DONE on stop  trigger stop() in [IDLE]"), Faults.NONE);
+    }
+
+    @Test
+    void aMessageMayLeaveJustAfterItsRecipientHasCrashed() {
+        Setup setup = Protocols.setup(
+                        """
+                        transaction 87 "After the crash"
+                        message MORE from Sender to [Sender] ( receiver peer_id )
+                        message ONE from Sender to [Receiver] ( receiver peer_id )
+                        message TWO from Sender to [Receiver] ( receiver peer_id )
+                        actor Sender (
+                            store ( receiver peer_id )
+                            trigger go(receiver peer_id) in [IDLE]
+                            state IDLE initial idle
+                            state BETWEEN idle
+                            state DONE terminal
+                            IDLE -> BETWEEN on go ( store receiver  SEND(receiver, ONE)  SEND(peer_id, MORE) )
+                            BETWEEN -> DONE on MORE ( SEND(receiver, TWO) )
+                        )
+                        actor Receiver (
+                            state IDLE initial idle
+                            state DONE terminal
+                            state HURT terminal
+                            IDLE -> DONE on ONE
+                            IDLE -> HURT on TWO
+                        )
+                        invariant Unhurt ( ALL(Receiver, r => r.state != Receiver.HURT) )
+                        """)
+                .withOrderedChannels(true);
+        assertViolated("invariant Unhurt", setup, new Faults(0, 0, 1, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void ofTwoVotesOfOneVoterEitherMayBeTheFirst(int own) {
+        Setup setup = Protocols.setup(
+                """
+                transaction 87 "Two votes"
+                message VOTE from Voter to [Clerk] ( voter peer_id  n uint )
+                actor Voter (
+                    trigger vote(clerk peer_id) in [IDLE]
+                    state IDLE initial idle
+                    state DONE terminal
+                    IDLE -> DONE on vote ( SEND(clerk, VOTE { voter peer_id, n 1 })  SEND(clerk, VOTE { voter peer_id, n 2 }) )
+                )
+                actor Clerk (
+                    store ( members list<peer_id>  votes list<VOTE> )
+                    state NEW initial
+                    state KEEPING idle
+                    state READY idle
+                    state COUNTING idle
+                    state HURT terminal
+                    trigger count() in [READY]
+                    NEW -> KEEPING auto ( votes = [{ voter peer_id, n %d }] )
+                    KEEPING -> KEEPING on VOTE ( members = [peer_id, message.sender]  APPEND(votes, message) )
+                    KEEPING -> READY auto when LENGTH(votes) == 3
+                    READY -> COUNTING on count
+                    COUNTING -> HURT collect VOTE from members until 2 by voter on message.n into votes
+                )
+                invariant Unhurt ( ALL(Clerk, c => c.state != Clerk.HURT) )
+                """
+                        .formatted(own));
+        assertViolated("invariant Unhurt", setup, Faults.NONE);
     }
 }
