@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Protocol files of users' own on the network: an order that a shop takes, and confirms until it has said so. */
 class ProtocolWorkloadTest {
@@ -207,6 +208,33 @@ class ProtocolWorkloadTest {
         rewrite("eventually Answered", "invariant Sells ( ALL(Shop, s => s.sold > 0) )\neventually Answered");
 
         assertFalse(held(run(), "Sells"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[]",
+                "[{type: crash, at: 0 s, duration: 20 s, nodes: [node_0]}]",
+                "[{type: pause, at: 0 s, duration: 20 s, nodes: [node_0]}]",
+                "[{type: crash, at: 5 s, duration: 20 s, nodes: [node_0], lose_durable_state: true}]"
+            })
+    void anInvariantDoesNotSeeAMachineBeforeItsStartHasFilledItsStore(String faults) throws IOException {
+        rewrite(
+                "state OPEN initial idle",
+                "state NEW initial  state OPEN idle  NEW -> OPEN auto ( sold = 0 )",
+                "eventually Answered",
+                """
+                invariant Few ( SUM(Shop, s => s.sold) <= 5 )
+                invariant None ( SUM(Shop, s => s.sold) == 0 )
+                eventually Answered""");
+
+        ReplicationFindings findings = run(
+                "workload.roles={Shop: [node_0, node_1]}",
+                "workload.calls=['Buyer.buy(Shop[2], pieces)']",
+                "faults=" + faults);
+
+        assertTrue(held(findings, "Few"));
+        assertFalse(held(findings, "None"));
     }
 
     @Test

@@ -58,7 +58,12 @@ final class Member {
 
     void is(Configuration next) {
         configuration = next;
-        instance = new Instance(peer, next);
+        seems(next);
+    }
+
+    /** Properties see it so until its next step. */
+    void seems(Configuration seen) {
+        instance = new Instance(peer, seen);
     }
 
     /** Its disk is lost: it begins anew. */

@@ -60,6 +60,7 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
     private final RandomStream[] secrets;
     private final RandomStream[] callers;
     private final RandomStream beginnings;
+    private final RandomStream foreseen;
     private final SimulatedHasher hasher = new SimulatedHasher();
     private final Map<Integer, Session> open = new LinkedHashMap<>();
     private final List<Set<Member>> atNode = new ArrayList<>();
@@ -93,6 +94,7 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
         this.secrets = context.streams().streams("protocol.secrets", network.nodes());
         this.callers = context.streams().streams("protocol.calls", network.nodes());
         this.beginnings = context.streams().stream("protocol.sessions");
+        this.foreseen = context.streams().stream("protocol.foreseen");
         for (int node = 0; node < network.nodes(); node++) {
             atNode.add(new LinkedHashSet<>());
         }
@@ -114,6 +116,7 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
         marks.begins();
         for (Member member : session.members) {
             atNode.get(member.node).add(member);
+            foresee(member);
             if (network.isUp(member.node)) {
                 // As a timer, because those wait while the node is paused and are gone when it crashes.
                 network.startTimer(member.node, startKind, 0, name(member, 0));
@@ -189,6 +192,16 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
     private @Nullable Member member(long name) {
         Session session = open.get((int) (name >>> (NUMBER_BITS + PLACE_BITS)));
         return session == null ? null : session.members.get((int) (name >>> NUMBER_BITS) & ((1 << PLACE_BITS) - 1));
+    }
+
+    /**
+     * Until a machine has started, properties see it as its start will leave it. What it is before, with nothing in its store,
+     * no property speaks of.
+     */
+    private void foresee(Member member) {
+        MemberSurroundings aside = new MemberSurroundings(member, parties, network.clockNanos(member.node), foreseen);
+        member.seems(stepper.step(member.machine, member.configuration, new MachineInput.Start(), aside)
+                .next());
     }
 
     private void start(@Nullable Member member) {
@@ -297,6 +310,7 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
             if (durableStateLost) {
                 marks.leaves(member, member.configuration.state().name(), kernel.now());
                 member.forget();
+                foresee(member);
             }
         }
     }
