@@ -40,7 +40,7 @@ final class Runs {
 
     /**
      * A run that a search has found. It is put together from the states alone: which moves the search left out depended on
-     * what it had seen by then.
+     * what it had seen by then. So it may be another member of a role who goes wrong than the one that the search saw.
      */
     Run found(BreadthFirst search, VainLetters letters, BreadthFirst.Found found) {
         Deque<Integer> numbers = new ArrayDeque<>();
@@ -51,8 +51,9 @@ final class Runs {
         for (int number : numbers) {
             steps.addAll(first(steps, letters, settled -> search.number(last(settled)) == number));
         }
-        steps.addAll(first(steps, letters, settled -> violation(settled) != null));
-        return new Run(steps, found.violation());
+        List<Successor> end = first(steps, letters, settled -> violation(settled) != null);
+        steps.addAll(end);
+        return new Run(steps, violation(end));
     }
 
     /** The first move after some steps, with what is delivered in vain after it, that leads where it should. */

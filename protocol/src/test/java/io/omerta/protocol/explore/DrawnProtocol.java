@@ -30,7 +30,18 @@ final class DrawnProtocol {
             "NOW() - since >= LONG",
             "NOW() - since > SHORT and luck(#)",
             "last != peer_id",
-            "CONTAINS(heard, last)");
+            "CONTAINS(heard, last)",
+            "heard == all_b or heard == all_c",
+            "HASH(heard, n) == HASH(all_b, #)",
+            "CONTAINS(TAKE(heard + all_b, 1), last)",
+            "FIND(all_c + heard, p => p != peer_id) == last",
+            "REDUCE(heard, 0, sum => p => 2 * sum + (IF p == last THEN 1 ELSE 0)) == 1",
+            "SORT(all_b + [last])[0] == last",
+            "KEYS(PUT(PUT({}, last, 1), peer_id, 2))[0] == last",
+            "SEEDED_SAMPLE(HASH(last), [last, peer_id], 1)[0] == last",
+            "CHAIN_CONTAINS(CHAIN_SEGMENT(chain, HASH(#)), HASH(n))",
+            "READ(last, \"trust\") == null",
+            "HASH(RANDOM_BYTES(8)) != HASH(last) and n < #");
 
     private static final List<String> GUARDS_OF_MESSAGES = List.of(
             "message.n != n",
@@ -125,7 +136,8 @@ final class DrawnProtocol {
         line("actor " + role + " (");
         line("    store ( n uint  last peer_id  since timestamp  heard list<peer_id>  " + LISTS
                 + each(received, "  got_@ list<@>") + " )");
-        line("    state NEW initial  state S0 idle  state S1 idle  state S2 idle  state S3 idle  state END terminal");
+        line("    state NEW initial  state S0 idle  state S1 idle  state S2 %s  state S3 idle  state END terminal"
+                .formatted(oneIn(8) ? "" : "idle"));
         line("    NEW -> S0 auto ( n = 0  last = peer_id  since = NOW()  heard = []  all_a = []  all_b = []  all_c = []"
                 + each(received, "  got_@ = []") + " )");
         if (role.equals("A") || oneIn(4)) {

@@ -16,6 +16,9 @@ class DrawnProtocolsTest {
     private static final Bounds SMALL = new Bounds(2_000, 1_000);
     private static final List<Reduction> REDUCTIONS = List.of(Reduction.STATES, Reduction.STATES_AND_ORDERS);
 
+    /** Of a protocol whose counterexample ends with the other of two interchangeable members than the search. */
+    private static final int TWINS_SEED = -7_647;
+
     /** @param reached each state and number that a member of a role has had */
     private record Explored(Report report, Set<String> reached) {}
 
@@ -53,8 +56,8 @@ class DrawnProtocolsTest {
     @Test
     void propertiesHaveTheSameVerdictAndCounterexamplesRepeat() {
         int violated = 0;
-        for (int seed = 0; seed < PROTOCOLS / 3; seed++) {
-            DrawnProtocol drawn = new DrawnProtocol(new SplittableRandom(-1 - seed));
+        for (int seed = TWINS_SEED; seed < TWINS_SEED + PROTOCOLS / 3; seed++) {
+            DrawnProtocol drawn = new DrawnProtocol(new SplittableRandom(seed));
             Setup setup = drawn.setup(drawn.property());
             Report.Verdict exact = explore(setup, drawn.faults(), SMALL, Reduction.NONE)
                     .report()
@@ -62,7 +65,7 @@ class DrawnProtocolsTest {
             for (Reduction reduction : exact == Report.Verdict.INCONCLUSIVE ? List.<Reduction>of() : REDUCTIONS) {
                 Report reduced =
                         explore(setup, drawn.faults(), Bounds.NONE, reduction).report();
-                String which = reduction + " of seed " + (-1 - seed);
+                String which = reduction + " of seed " + seed;
                 assertEquals(exact, reduced.verdict(), which);
                 Counterexample found = reduced.counterexample();
                 if (found != null) {
