@@ -35,6 +35,7 @@ final class BreadthFirst {
     private long transitions;
     private int depth;
     private boolean complete = true;
+    private boolean tooDeep;
     private boolean outdated;
 
     /** Whether a state that has not been expanded yet was come to. */
@@ -45,7 +46,7 @@ final class BreadthFirst {
      *
      * @param from number of the state before it
      */
-    record Found(Violation violation, int from) {}
+    record Found(int from) {}
 
     /** @param stubborn null if members are never explored alone */
     BreadthFirst(
@@ -79,10 +80,12 @@ final class BreadthFirst {
             if (visited.size() >= bounds.states()
                     || (expanded % PROGRESS_EVERY == 0 && !progress.goesOn(visited.size(), transitions, depth))) {
                 complete = false;
+                tooDeep = false;
                 return null;
             }
             if (level > bounds.depth()) {
                 complete = false;
+                tooDeep = true;
             } else {
                 found = expand(frontier.remove(), expanded);
             }
@@ -121,7 +124,7 @@ final class BreadthFirst {
             }
             if (violation != null) {
                 complete = false;
-                return new Found(violation, NO_PARENT);
+                return new Found(NO_PARENT);
             }
         }
         return null;
@@ -150,7 +153,7 @@ final class BreadthFirst {
             Violation violation = takeMoves(state, number);
             if (violation != null) {
                 complete = false;
-                return new Found(violation, number);
+                return new Found(number);
             }
         }
         return null;
@@ -236,6 +239,11 @@ final class BreadthFirst {
     /** Whether what the choice of moves relies on has changed meanwhile, so that something may have been left out. */
     boolean isOutdated() {
         return outdated;
+    }
+
+    /** Whether the bound of depth, and no other, has kept it from going on. */
+    boolean isTooDeep() {
+        return tooDeep;
     }
 
     boolean isComplete() {

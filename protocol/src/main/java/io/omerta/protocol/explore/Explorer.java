@@ -95,6 +95,10 @@ public final class Explorer {
             search = new BreadthFirst(successors, vain, arrivals, stubborn, checks, coverage);
             found = search.run(beginnings(successors, faults), bounds, progress);
         } while (search.isOutdated());
+        if (stubborn != null && found == null && search.isTooDeep()) {
+            // Who moves first uses up moves that a short run does without.
+            return explore(faults, bounds, Reduction.STATES, progress, covered);
+        }
         covered.accept(coverage);
         noticeCuts(coverage, checks);
         return new Report(

@@ -268,6 +268,30 @@ class OverlookedRunsTest {
         assertViolated("no fault", setup, new Faults(0, 0, 0, 1));
     }
 
+    @Test
+    void aBoundOfDepthLeavesOutNoRunThatIsShortEnough() {
+        Setup setup = Protocols.setup(
+                """
+                transaction 88 "Short"
+                parameters ( PATIENCE = 5 seconds )
+                actor Slow (
+                    state A initial  state B  state C  state DONE terminal
+                    A -> B on timeout(PATIENCE)
+                    B -> C on timeout(PATIENCE)
+                    C -> DONE on timeout(PATIENCE)
+                )
+                actor Hasty (
+                    state AWAKE initial  state HURT terminal
+                    AWAKE -> HURT on timeout(PATIENCE)
+                )
+                invariant Unhurt ( ALL(Hasty, h => h.state != Hasty.HURT) )
+                """);
+
+        Report report = new Explorer(setup).explore(Faults.NONE, new Bounds(1_000, 2), true, Progress.NONE);
+
+        assertEquals(Report.Verdict.VIOLATED, report.verdict());
+    }
+
     /** First sends ONE to a receiver, and tells Second to send TWO and LAST. */
     private static Setup relayed(String receiver, String second) {
         return Protocols.setup(

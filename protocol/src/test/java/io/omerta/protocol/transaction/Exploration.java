@@ -5,6 +5,7 @@ import io.omerta.protocol.explore.Explorer;
 import io.omerta.protocol.explore.Faults;
 import io.omerta.protocol.explore.ParameterText;
 import io.omerta.protocol.explore.Progress;
+import io.omerta.protocol.explore.Reduction;
 import io.omerta.protocol.explore.Report;
 import io.omerta.protocol.explore.Setup;
 import io.omerta.protocol.language.model.ProtocolModel;
@@ -107,6 +108,11 @@ final class Exploration {
 
     Report explore(Bounds bounds) {
         return explorer().explore(faults(), bounds, true, Progress.NONE);
+    }
+
+    /** Leaves out no order of moves, so that all runs as short as the report's depth are looked at. */
+    Report exploreInDepth(int states) {
+        return explorer().explore(faults(), new Bounds(states, Integer.MAX_VALUE), Reduction.STATES, Progress.NONE);
     }
 
     /** Random runs, the same every time: they come to the end of sessions, which a search among liars does not. */

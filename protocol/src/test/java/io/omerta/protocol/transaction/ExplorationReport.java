@@ -2,7 +2,6 @@ package io.omerta.protocol.transaction;
 
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.omerta.protocol.explore.Bounds;
 import io.omerta.protocol.explore.Report;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -167,7 +166,7 @@ class ExplorationReport {
                 continue;
             }
             long begun = System.nanoTime();
-            Report report = each.getValue().explore(new Bounds(states, Integer.MAX_VALUE));
+            Report report = each.getValue().exploreInDepth(states);
             long seconds = Math.max(1, (System.nanoTime() - begun) / 1_000_000_000);
             lines.add("    " + each.getValue().command());
             lines.add("| " + each.getKey() + " | " + report.verdict() + " | " + report.states() + " | " + report.depth()
