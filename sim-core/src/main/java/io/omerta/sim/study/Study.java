@@ -126,6 +126,9 @@ public final class Study {
         if (exercised == 0) {
             return "observed in 0 of " + replications.size() + " replications: " + check.measured();
         }
+        if (replications.size() == 1) {
+            return "in the only replication: " + check.measured();
+        }
         return (exercised == replications.size()
                         ? "in all " + replications.size() + " replications"
                         : "in the " + exercised + " of " + replications.size()
