@@ -180,6 +180,20 @@ class WorkloadsUnderFaultsTest {
         assertEquals(0, seen.of("swim.errors"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{type: swim}", "{type: sessions, sessions: 5, until: lock}"})
+    void aNodeThatLosesItsDiskWhileItIsDownHasCrashedOnce(String workload) {
+        String crash = "{type: crash, at: %d s, duration: %d s, nodes: [node_1], lose_durable_state: true}";
+        String first = crash.formatted(10, 60);
+
+        Seen once = run(workload, "duration=2 min", "faults=[" + first + "]");
+        Seen twice = run(workload, "duration=2 min", "faults=[" + first + ", " + crash.formatted(13, 5) + "]");
+
+        String metric = workload.contains("swim") ? "swim.detection" : "sessions.crashes";
+        assertTrue(once.of(metric) > 0);
+        assertEquals(once.of(metric), twice.of(metric));
+    }
+
     @Test
     void aRoleThatNobodyPlaysIsAnEmptyList() {
         Map<String, Double> seen = Runs.metrics(Runs.run(ScenarioLoader.load(

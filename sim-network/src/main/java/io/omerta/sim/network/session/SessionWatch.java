@@ -304,8 +304,10 @@ final class SessionWatch implements NodeLifecycle {
 
     @Override
     public void onCrash(int node, boolean durableStateLost) {
-        book.wentDown(node, nowNanos.getAsLong());
-        marks.crashed();
+        if (!book.isDown(node)) {
+            book.wentDown(node, nowNanos.getAsLong());
+            marks.crashed();
+        }
         if (durableStateLost) {
             honest[node] = false;
             book.forget(node);

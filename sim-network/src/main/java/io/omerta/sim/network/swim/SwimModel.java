@@ -195,6 +195,9 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public void onCrash(int node, boolean durableStateLost) {
+        if (downSince[node] >= 0) {
+            return; // it has lost its disk while it was down
+        }
         downSince[node] = network.kernel().now();
         firstProbe[node] = false;
         told[node] = 0;

@@ -236,7 +236,7 @@ public final class SessionBook {
     }
 
     /** Whether a node is down now. */
-    boolean isDown(int node) {
+    public boolean isDown(int node) {
         return down.get(node);
     }
 
