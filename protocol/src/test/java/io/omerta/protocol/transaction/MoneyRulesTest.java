@@ -64,6 +64,19 @@ class MoneyRulesTest {
     }
 
     @Test
+    void onlyWhoWasAskedHasAnsweredAndEachOnce() {
+        FunctionProbe once = probe(
+                ShippedTransactions.METERING,
+                "answered list<peer_id>, asked list<peer_id>",
+                "bool",
+                "IS_EACH_ONCE(answered, asked)");
+        ValueList asked = ValueList.of(harness.peer(1), harness.peer(2));
+        assertTrue(once.holds(ValueList.of(harness.peer(2), harness.peer(1)), asked));
+        assertFalse(once.holds(ValueList.of(harness.peer(1), harness.peer(1)), asked));
+        assertFalse(once.holds(ValueList.of(harness.peer(1), stranger.peerId()), asked));
+    }
+
+    @Test
     void theSecondHasAPrice() {
         FunctionProbe price = probe(
                 ShippedTransactions.METERING,
