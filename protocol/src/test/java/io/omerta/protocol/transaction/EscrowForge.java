@@ -111,6 +111,15 @@ final class EscrowForge {
         return forge.make(consumer(), "LockResult", "decision", decision, "votes", ValueList.of(votes));
     }
 
+    /** A decision with the votes of the whole cabal. */
+    Struct agreed(Struct decision, Value verdict) {
+        return result(
+                decision,
+                cabal().stream()
+                        .map(voter -> vote(voter, verdict, hash(decision)))
+                        .toList());
+    }
+
     void send(NodeIdentity author, int to, String role, Struct body) {
         forge.send(author, to, role, body);
     }

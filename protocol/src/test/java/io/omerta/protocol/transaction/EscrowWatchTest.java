@@ -112,6 +112,31 @@ class EscrowWatchTest {
     }
 
     @Test
+    void aWitnessThatHasNeverHeardOfALockReleasesOnlyOneOfItsCabalForItsConsumer() {
+        EscrowSession session = EscrowSession.begin(39, 300, ESCROW);
+        int deaf = lockedWithoutOne(session);
+        List<Packet> votes = noted(session, "LOCK_RELEASE_VOTE");
+        EscrowForge forge = new EscrowForge(session);
+        Struct result = (Struct) session.ofConsumer("result");
+        Struct decision = (Struct) Forge.field(result, "decision");
+        Struct rejected = Forge.changed(decision, "status", new Value.EnumMember("REJECTED"));
+        Forge any = new Forge(session.harness(), ESCROW, session.id());
+        NodeIdentity provider = forge.identity(PROVIDER);
+
+        forge.sendUnused(
+                deaf, forge.agreed(Forge.changed(decision, "session_id", forge.hash(decision)), EscrowForge.ACCEPT));
+        forge.sendUnused(deaf, forge.agreed(rejected, EscrowForge.REJECT));
+        forge.send(provider, deaf, "Witness", any.make(provider, "LOCK_UNUSED", "result", result));
+        forge.sendUnused(session.order().get(6), result);
+        session.harness().runSeconds(1);
+        assertEquals(List.of(), votes);
+
+        forge.sendUnused(deaf, forge.agreed(decision, EscrowForge.ACCEPT));
+        session.harness().runSeconds(1);
+        assertEquals(1, votes.size());
+    }
+
+    @Test
     void whoMayHaveForgottenASessionReleasesNothing() {
         EscrowSession session = EscrowSession.begin(38, 300, ESCROW);
         int deaf = lockedWithoutOne(session);

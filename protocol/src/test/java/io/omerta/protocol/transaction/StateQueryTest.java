@@ -207,6 +207,17 @@ class StateQueryTest {
         assertEquals(session.peer(SUBJECT), session.node(3).conflicts.get(0).principal());
     }
 
+    @Test
+    void aWitnessTakesNoChainThatEndsBeforeWhatItSaw() {
+        QuerySession session = QuerySession.of(34);
+        Chain seen = session.longer(1, 1);
+        session.forgetChains();
+        session.node(3).knowledge.meet(seen.head(), session.harness().nowMillis());
+        session.ask("BALANCE", "HIGH", CABAL).run(2);
+        assertEquals("SYNCING", session.state(3, "Witness"));
+        assertEquals("ANSWERED", session.state(4, "Witness"));
+    }
+
     private static void assertFork(QuerySession session) {
         Discrepancy fork = Discrepancy.of(((ValueList) session.variable("forks")).get(0));
         DiscrepancyProofs third = new DiscrepancyProofs(
