@@ -34,6 +34,21 @@ class BeginningTest {
     }
 
     @Test
+    void everyHourIsAtRiskOnceALockShouldCountAndDoesNot() {
+        MoneyLock covered = fixture.hear(lock(1, OWNER, null, 0));
+        MoneyLock uncovered = fixture.hear(lock(2, BooksFixture.OTHER, null, 0));
+        Books books = fixture.books;
+        long hour = 2 * CREDIT;
+        books.advance(HOUR);
+        assertEquals(hour, Beginning.riskMicros(uncovered, books, books.own(), HOUR));
+        assertEquals(2 * hour, Beginning.riskMicros(uncovered, books, books.own(), HOUR + 1));
+        assertEquals(hour, Beginning.riskMicros(covered, books, books.own(), 2 * HOUR));
+        assertEquals(3 * hour, Beginning.riskMicros(covered, books, books.own(), 2 * HOUR + 1));
+        books.advance(2 * HOUR);
+        assertEquals(hour, Beginning.riskMicros(covered, books, books.own(), 4 * HOUR));
+    }
+
+    @Test
     void aLiarIsNotServed() {
         belief.exclude(OWNER);
         assertEquals(Beginning.NEVER, offered(CREDIT));

@@ -39,6 +39,15 @@ class BeliefTest {
     }
 
     @Test
+    void aGreaterRiskTakesThePlaceOfTheOneThatIsBooked() {
+        belief.risk(lock(1), CREDIT, CONSUMER, List.of(), 0);
+        assertTrue(belief.canRisk(lock(1), 2 * CREDIT, CONSUMER, List.of(), 0));
+        assertFalse(belief.canRisk(lock(1), 2 * CREDIT + 1, CONSUMER, List.of(), 0));
+        assertFalse(belief.canRisk(lock(2), CREDIT + 1, CONSUMER, List.of(), 0));
+        assertEquals(CREDIT, belief.leftMicros(0), "asking books nothing");
+    }
+
+    @Test
     void aTinyPaymentNowAndThenKeepsNothingAlive() {
         belief.deal(CONSUMER, 100 * CREDIT, 0);
         for (int day = 170; day <= 3_650; day += 170) {
