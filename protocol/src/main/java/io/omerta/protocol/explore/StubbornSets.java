@@ -16,8 +16,7 @@ import java.util.List;
  * that waits for a later state comes to the same as one that arrives there, but see {@link #minded}. At least one of
  * these moves must stay possible whatever the others do, so that no end is missed; none may change what invariants of
  * several members see; none may ask a host what others could ask it too; and none may send to another member whose fault
- * could meet the letter. That nobody is put off for ever, the search
- * itself takes care of.
+ * could meet the letter. That nobody is put off for ever, the search itself takes care of.
  */
 final class StubbornSets {
     private static final int CHOICES_AT_FIRST = 1024;

@@ -195,8 +195,8 @@ final class ProtocolModel implements ReplicationModel, NodeLifecycle, WatchedSes
     }
 
     /**
-     * Until a machine has started, properties see it as its start will leave it. What it is before, with nothing in its store,
-     * no property speaks of.
+     * Until a machine has started, properties see it as its start will leave it. No property speaks of the empty store that it
+     * has before.
      */
     private void foresee(Member member) {
         MemberSurroundings aside = new MemberSurroundings(member, parties, network.clockNanos(member.node), foreseen);
