@@ -19,6 +19,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,7 +89,7 @@ final class ListOrder {
         Value first = list.get(0);
         String held = first instanceof Struct struct ? struct.shape().name() : holding(first.kind());
         return ordered.contains(held)
-                || voters.getOrDefault(held, Set.of()).stream().anyMatch(field -> repeats(list, field));
+                || voters.getOrDefault(held, Collections.emptySet()).stream().anyMatch(field -> repeats(list, field));
     }
 
     /** Whether two records of a list agree in a field. */
