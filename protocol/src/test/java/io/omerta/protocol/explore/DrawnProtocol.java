@@ -92,10 +92,6 @@ final class DrawnProtocol {
         ROLES.forEach(this::actor);
     }
 
-    String text() {
-        return text.toString();
-    }
-
     Faults faults() {
         return faults;
     }

@@ -292,7 +292,7 @@ class OverlookedRunsTest {
         assertEquals(Report.Verdict.VIOLATED, report.verdict());
     }
 
-    /** First sends ONE to a receiver, and tells Second to send TWO and LAST. */
+    /** After a while First sends ONE and OPEN to a receiver, and tells Second, who may send it TWO. */
     private static Setup relayed(String receiver, String second) {
         return Protocols.setup(
                 """

@@ -125,10 +125,7 @@ class EscrowResultHolesTest {
     private static String votesAgainst(EscrowSession session) {
         EscrowForge forge = new EscrowForge(session);
         Struct decision = forge.decision("ACCEPTED", forge.cabal());
-        List<Struct> votes = forge.cabal().stream()
-                .map(witness -> forge.vote(witness, REJECT, forge.hash(decision)))
-                .toList();
-        forge.sendResult(forge.cabal().get(0), forge.result(decision, votes));
+        forge.sendResult(forge.cabal().get(0), forge.agreed(decision, REJECT));
         return session.consumer();
     }
 
