@@ -52,7 +52,21 @@ class LauncherTest {
             if (List.of(arguments).contains("scenario.yaml")) {
                 System.out.println(ManagementFactory.getRuntimeMXBean().getInputArguments());
             }
+            if (List.of(arguments).contains("fill")) {
+                fill();
+            }
             System.exit(arguments.length);
+        }
+
+        /** Keeps half of what the heap may have, in small objects, and tells how often all of it was collected for that. */
+        private static void fill() {
+            byte[][] kept = new byte[(int) (Runtime.getRuntime().maxMemory() / 2 / 1024)][];
+            for (int i = 0; i < kept.length; i++) {
+                kept[i] = new byte[1000];
+            }
+            ManagementFactory.getGarbageCollectorMXBeans().stream()
+                    .filter(collector -> collector.getName().contains("MarkSweep"))
+                    .forEach(collector -> System.out.println(collector.getCollectionCount()));
         }
     }
 
@@ -256,7 +270,22 @@ class LauncherTest {
         Ended ended = await(builder.start());
 
         assertEquals(2, ended.code(), ended.err());
-        assertTrue(ended.out().contains("-XX:-UseAdaptiveSizePolicy"), ended.out());
+        assertTrue(ended.out().contains("-XX:MinSurvivorRatio"), ended.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"run, sessions", "run, gossip", "check, gossip", "report, gossip"})
+    void theHeapGrowsInFewCollections(String command, String workload) throws Exception {
+        Files.writeString(home.resolve("scenario.yaml"), "workload: {type: " + workload + "}");
+        ProcessBuilder builder = new ProcessBuilder(home.resolve("omerta").toString(), command, "scenario.yaml", "fill")
+                .directory(home.toFile());
+        builder.environment().put("OMERTA_JAVA_OPTS", "-XX:MaxRAM=500m");
+
+        Ended ended = await(builder.start());
+
+        assertEquals(3, ended.code(), ended.err());
+        int collections = Integer.parseInt(ended.out().lines().toList().get(2));
+        assertTrue(collections < 15, ended.out());
     }
 
     @Test
