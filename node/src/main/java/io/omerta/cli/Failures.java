@@ -106,7 +106,8 @@ final class Failures {
         if (failure instanceof FailedRun) {
             return failure.getMessage() + "\n"
                     + (lacksMemory
-                            ? heap + "; a run needs less with fewer --threads, fewer nodes or longer intervals\n"
+                            ? heap
+                                    + "; a run needs less with fewer nodes or longer intervals, and one with agents with fewer --threads\n"
                             : "");
         }
         return "internal error: " + failure + "; " + (lacksMemory ? heap + "; " : "");

@@ -4,8 +4,8 @@ import io.omerta.cli.options.ThreadCount;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.cli.terminal.Throughput;
 import io.omerta.scenarios.run.ReplicationRecord;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunComparison;
@@ -95,7 +95,6 @@ public final class ReplayCommand implements Callable<Integer> {
     private RunOutcome again(RecordedRun recorded) {
         List<ReplicationRecord> before = recorded.recorded().traces();
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            Throughput throughput = new Throughput();
             return ScenarioRun.run(
                     recorded.scenario(),
                     new RunContext(
@@ -104,8 +103,7 @@ public final class ReplayCommand implements Callable<Integer> {
                             "",
                             false,
                             Clock.systemDefaultZone(),
-                            (variant, completed, total, events) -> progress.update(
-                                    () -> throughput.text(variant, completed, Math.max(total, before.size()), events)),
+                            new ShownProgress(progress, text -> text, before.size()),
                             new CancellationToken(),
                             variant -> ScenarioReplication.UNWATCHED));
         }

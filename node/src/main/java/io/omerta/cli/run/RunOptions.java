@@ -5,8 +5,8 @@ import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.results.RunSummary;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.cli.terminal.Throughput;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.sim.record.RunResult;
@@ -29,7 +29,8 @@ final class RunOptions {
             names = "--threads",
             paramLabel = "N",
             converter = ThreadCount.class,
-            description = "Replications at once (default: one a core). Results do not depend on it.")
+            description =
+                    "Replications at once (default: one a core); fewer where memory is short. Results do not depend on it.")
     private int threads;
 
     @Option(names = "--json", description = "Print JSON for programs to read.")
@@ -73,15 +74,13 @@ final class RunOptions {
             UnaryOperator<String> told,
             CancellationToken cancellation,
             RunContext.TraceSinks traces) {
-        Throughput throughput = new Throughput();
         return new RunContext(
                 threads > 0 ? threads : Runtime.getRuntime().availableProcessors(),
                 command,
                 build.commit(),
                 build.dirty(),
                 Clock.systemDefaultZone(),
-                (variant, completed, total, done) ->
-                        progress.update(() -> told.apply(throughput.text(variant, completed, total, done))),
+                new ShownProgress(progress, told, 0),
                 cancellation,
                 traces);
     }

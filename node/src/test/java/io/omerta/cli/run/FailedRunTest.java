@@ -54,7 +54,13 @@ class FailedRunTest {
     @Test
     void aRunThatFillsTheMemoryTellsTheLimitAndTheWaysOut() throws IOException {
         assertEquals(4, runThatFailsInReplicationOne(new OutOfMemoryError("Java heap space")));
-        String remedy = transcript.err().lines().toList().get(2);
+        // On several cores it was tried with fewer threads first.
+        String remedy = transcript
+                .err()
+                .lines()
+                .filter(line -> !line.startsWith("Warning: memory"))
+                .toList()
+                .get(2);
         assertTrue(remedy.contains(" " + (Runtime.getRuntime().maxMemory() >> 20) + " MiB"), remedy);
         assertTrue(remedy.contains("OMERTA_JAVA_OPTS=-Xmx") && remedy.contains("--threads"), remedy);
         assertTrue(stackTrace().contains("Java heap space"));

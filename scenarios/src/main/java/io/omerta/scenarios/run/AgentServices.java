@@ -13,6 +13,11 @@ import java.util.function.Consumer;
  * @param log is told what agents decide, by several threads
  */
 record AgentServices(Conversations conversations, Consumer<RecordedDecision> log) {
+    /** Whether a scenario has agents: then a replication that is broken off may have spent budgets or told decisions. */
+    static boolean areUsedBy(Scenario scenario) {
+        return scenario.subject() instanceof Subject.Mesh mesh && !mesh.agents().isEmpty();
+    }
+
     /** Recorded answers only, and nobody listens. */
     static AgentServices recorded(Scenario scenario) {
         Conversations.Rules rules = scenario.subject() instanceof Subject.Mesh mesh

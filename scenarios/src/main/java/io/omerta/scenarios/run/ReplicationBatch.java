@@ -9,7 +9,6 @@ import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.replication.ReplicationContext;
 import io.omerta.sim.replication.ReplicationFailure;
-import io.omerta.sim.replication.Replications;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,6 +27,9 @@ public final class ReplicationBatch {
 
     /** Agents of all replications of a scenario share what they may ask of language models. */
     private final IdentityHashMap<Scenario, Conversations> conversations = new IdentityHashMap<>();
+
+    /** Whether the replications that are under way can be begun again. */
+    private volatile boolean repeatable = true;
 
     /**
      * One replication.
@@ -74,13 +76,14 @@ public final class ReplicationBatch {
         }
         ReplicationBatch batch = new ReplicationBatch(keeper);
         try {
-            return Replications.run(
+            return new FittingReplications(context)
+                    .run(
+                            0,
                             0,
                             count,
-                            context.threads(),
                             each -> batch.run(each, tasks.apply(each.index()), context.traces()),
-                            (completed, all, events) -> context.progress().progress("", completed, all, events),
-                            context.cancellation())
+                            () -> batch.repeatable,
+                            (completed, all, events) -> context.progress().progress("", completed, all, events))
                     .complete();
         } catch (ReplicationFailure failure) {
             throw told(failure, context);
@@ -89,6 +92,9 @@ public final class ReplicationBatch {
 
     private Boolean run(ReplicationContext context, Task task, RunContext.TraceSinks traces) {
         Scenario scenario = task.scenario();
+        if (AgentServices.areUsedBy(scenario)) {
+            repeatable = false;
+        }
         long seed = RandomStreams.replicationSeed(scenario.seed(), task.replication());
         List<RecordedDecision> decisions = Collections.synchronizedList(new ArrayList<>());
         ReplicationFindings findings;
@@ -101,15 +107,16 @@ public final class ReplicationBatch {
         } catch (Throwable failure) {
             throw new TaskFailure(task, failure);
         }
-        keeper.keep(
-                context.index(),
-                new FoundReplication(
-                        findings,
-                        decisions.stream()
-                                .sorted(Comparator.comparing(RecordedDecision::agent)
-                                        .thenComparingLong(RecordedDecision::ordinal))
-                                .map(RecordedDecision::toLine)
-                                .toList()));
+        List<String> lines = decisions.stream()
+                .sorted(Comparator.comparing(RecordedDecision::agent).thenComparingLong(RecordedDecision::ordinal))
+                .map(RecordedDecision::toLine)
+                .toList();
+        try {
+            keeper.keep(context.index(), new FoundReplication(findings, lines));
+        } catch (OutOfMemoryError halfKept) {
+            repeatable = false;
+            throw halfKept;
+        }
         return true;
     }
 

@@ -6,7 +6,7 @@ import java.time.Clock;
 /**
  * How a run is carried out; nothing in here influences its results.
  *
- * @param threads replications at once
+ * @param threads replications at once, at most
  * @param command the command that asked for it
  * @param commit commit of the program, or "unknown"
  * @param dirty whether the sources differed from that commit
@@ -54,6 +54,9 @@ public record RunContext(
          * @param events events executed in this variant
          */
         void progress(String variant, int completed, int total, long events);
+
+        /** Says that the run goes on in another way than it was asked to. */
+        default void warn(String sentence) {}
     }
 
     /** Gives the watch for the traces of a variant. */

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.Trace;
@@ -9,6 +10,7 @@ import io.omerta.sim.replication.Replication;
 import io.omerta.sim.replication.ReplicationContext;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /** Runs one replication of a scenario and keeps what it found. */
 public final class ScenarioReplication implements Replication<ReplicationFindings> {
@@ -70,10 +72,16 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
         Scenario drawn = scenario.of(seed);
         EventKernel kernel = kernels.apply(drawn);
         Trace trace = kernel.trace();
-        trace.atMarks(events -> {
+        LongConsumer report = events -> {
             context.executed(events);
             context.checkCancelled();
-        });
+        };
+        // One event may be a day of a whole society, or the wait for a language model.
+        if (drawn.subject() instanceof Subject.Economy || AgentServices.areUsedBy(drawn)) {
+            trace.atEvents(report);
+        } else {
+            trace.atMarks(report);
+        }
         ScenarioModel model = new ScenarioModel(drawn, seed, kernel, agents);
         try (AutoCloseable watching = watch.watch(index, kernel)) {
             model.run();

@@ -20,7 +20,6 @@ import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.replication.ReplicationFailure;
 import io.omerta.sim.replication.ReplicationResults;
-import io.omerta.sim.replication.Replications;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Coverage;
 import io.omerta.sim.study.ReplicationFindings;
@@ -41,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioRun {
     private final Scenario scenario;
     private final RunContext context;
+    private final FittingReplications fitting;
     private final long startedMillis;
     private final List<Part> parts = new ArrayList<>();
     private final List<AttackTrial> attacks = new ArrayList<>();
@@ -56,6 +56,7 @@ public final class ScenarioRun {
     private ScenarioRun(Scenario scenario, RunContext context) {
         this.scenario = scenario;
         this.context = context;
+        this.fitting = new FittingReplications(context);
         this.startedMillis = context.clock().millis();
     }
 
@@ -115,20 +116,19 @@ public final class ScenarioRun {
             int wanted = wanted(part, findings);
             while (complete && findings.size() < wanted) {
                 int before = findings.size();
-                ReplicationResults<ReplicationFindings> results = Replications.run(
+                ReplicationResults<ReplicationFindings> results = fitting.run(
                         part.seed(),
                         before,
                         wanted,
-                        context.threads(),
                         context.known()
                                 .orElse(
                                         part,
                                         new ScenarioReplication(
                                                 part, context.traces().of(variant), agents),
                                         agents.log()),
+                        () -> !AgentServices.areUsedBy(part),
                         (completed, count, events) -> context.progress()
-                                .progress(variant, completedBefore + before + completed, total, events),
-                        context.cancellation());
+                                .progress(variant, completedBefore + before + completed, total, events));
                 complete = results.complete();
                 findings.addAll(results.values());
                 wanted = wanted(part, findings);

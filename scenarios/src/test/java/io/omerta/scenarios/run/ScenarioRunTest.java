@@ -104,6 +104,26 @@ class ScenarioRunTest {
     }
 
     @Test
+    void aStudyEndsWithTheDayInWhichItIsInterrupted() {
+        CancellationToken token = new CancellationToken();
+        long[] seen = {0};
+        RunOutcome outcome = Runs.run(
+                Runs.scenario("schema_version: 1\neconomy: {type: society, script: baseline, days: 200}"),
+                token,
+                variant -> (replication, kernel) -> {
+                    kernel.trace().observe((i, time, source, counter, type, target, a, b, c) -> {
+                        if (++seen[0] == 20) {
+                            token.cancel();
+                        }
+                    });
+                    return () -> {};
+                });
+
+        assertEquals(20, seen[0]);
+        assertEquals(List.of(), outcome.traces());
+    }
+
+    @Test
     void anInterruptedRunLeavesOutTheVariantsAfterIt() {
         CancellationToken token = new CancellationToken();
         RunOutcome outcome = Runs.run(Runs.scenario(Runs.GOSSIP_VARIANTS), token, variant -> cancelAt(token, 1));

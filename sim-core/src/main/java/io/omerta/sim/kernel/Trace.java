@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Trace {
     private static final int MAX_MARKS = 4096;
+    private static final int FIRST_MARK = 1024;
 
     private final TraceDigest digest = new TraceDigest();
     private long events;
     private long chain;
-    private long markInterval = 1024;
+    private long markInterval = FIRST_MARK;
+    private long untoldBits = FIRST_MARK - 1;
     private long[] marks = new long[MAX_MARKS];
     private int markCount;
     private @Nullable EventObserver observer;
@@ -39,11 +41,18 @@ public final class Trace {
     }
 
     /**
-     * Lets a listener know now and then, at least every thousandth part of a long run, how many events there were: for
-     * progress and cancellation. It must not influence the run, but may end it by throwing.
+     * Lets a listener know at every 1,024th event how many there were: for progress and cancellation. It must not influence
+     * the run, but may end it by throwing.
      */
     public void atMarks(LongConsumer listener) {
         atMark = listener;
+        untoldBits = FIRST_MARK - 1;
+    }
+
+    /** The same at every event, in place of that: for models in which one may take long. */
+    public void atEvents(LongConsumer listener) {
+        atMark = listener;
+        untoldBits = 0;
     }
 
     void declare(String typeName) {
@@ -65,13 +74,15 @@ public final class Trace {
         digest.update(mix);
         chain = (chain ^ mix) * 0x94d049bb133111ebL;
         chain ^= chain >>> 31;
-        if (++events % markInterval == 0) {
-            mark();
+        if ((++events & untoldBits) == 0) {
+            atMark.accept(events);
+            if (events % markInterval == 0) {
+                mark();
+            }
         }
     }
 
     private void mark() {
-        atMark.accept(events);
         if (markCount == MAX_MARKS) {
             // Keep every second mark: the marks stay evenly spaced however long the run.
             for (int i = 0; i < MAX_MARKS / 2; i++) {

@@ -1,8 +1,21 @@
 package io.omerta.sim.replication;
 
+import java.util.function.BooleanSupplier;
+
 /** Asks a set of replications to end early, from any thread; a shutdown hook for instance. */
 public final class CancellationToken {
+    private final BooleanSupplier condition;
     private volatile boolean cancelled;
+
+    /** One that waits for {@link #cancel}. */
+    public CancellationToken() {
+        this(() -> false);
+    }
+
+    /** @param condition cancels it as well, and has to stay true then; asked by the threads of the replications */
+    public CancellationToken(BooleanSupplier condition) {
+        this.condition = condition;
+    }
 
     /** Cancels, for good. */
     public void cancel() {
@@ -10,6 +23,6 @@ public final class CancellationToken {
     }
 
     public boolean isCancelled() {
-        return cancelled;
+        return cancelled || condition.getAsBoolean();
     }
 }

@@ -1,0 +1,55 @@
+package io.omerta.cli.terminal;
+
+import io.omerta.scenarios.run.RunContext;
+import io.omerta.scenarios.run.Warnings;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+
+/** Says how far a run has come, how long it will take, and where it goes another way. */
+public final class ShownProgress implements RunContext.RunProgress {
+    private final long startNanos = System.nanoTime();
+    private final ProgressLine line;
+    private final UnaryOperator<String> told;
+    private final int leastTotal;
+
+    /**
+     * @param told makes what is shown of what is told
+     * @param leastTotal replications that there are known to be
+     */
+    public ShownProgress(ProgressLine line, UnaryOperator<String> told, int leastTotal) {
+        this.line = line;
+        this.told = told;
+        this.leastTotal = leastTotal;
+    }
+
+    @Override
+    public void progress(String variant, int completed, int total, long events) {
+        line.update(() -> told.apply(text(variant, completed, Math.max(total, leastTotal), events)));
+    }
+
+    @Override
+    public void warn(String sentence) {
+        line.println(Warnings.note(sentence));
+    }
+
+    private String text(String variant, int completed, int total, long events) {
+        double seconds = Math.max(1e-3, (System.nanoTime() - startNanos) / 1e9);
+        double left = completed == 0 ? 0 : seconds / completed * (total - completed);
+        String rest = left < 1 ? "" : ", about " + duration(left) + " left";
+        return String.format(
+                Locale.ROOT,
+                "%d of %d replications%s, %.1f M events%s",
+                completed,
+                total,
+                variant.isEmpty() ? "" : " (" + variant + ")",
+                events / 1e6,
+                rest);
+    }
+
+    private static String duration(double seconds) {
+        if (seconds < 90) {
+            return Math.round(seconds) + " s";
+        }
+        return seconds < 5400 ? Math.round(seconds / 60) + " min" : Math.round(seconds / 3600) + " h";
+    }
+}

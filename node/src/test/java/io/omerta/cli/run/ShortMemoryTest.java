@@ -1,0 +1,67 @@
+package io.omerta.cli.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.cli.process.ThisProgram;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A process with more threads than its heap has room for. */
+class ShortMemoryTest {
+    private static final String LARGE =
+            """
+            schema_version: 1
+            name: large
+            replications: 8
+            network: {preset: simblock-2019, nodes: 40000, overlay: {type: random-degree}}
+            workload: {type: block-propagation, blocks: 1}
+            """;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void comesToTheSameTraceWithFewerOfThem() throws Exception {
+        Files.writeString(folder.resolve("large.yaml"), LARGE);
+
+        String crowded = run(8);
+        String alone = run(1);
+
+        assertTrue(crowded.contains("Warning: memory is too short for 8 replications at once"), crowded);
+        assertFalse(alone.contains("memory is too short"), alone);
+        assertEquals(trace(alone), trace(crowded));
+    }
+
+    private static String trace(String said) {
+        return said.lines()
+                .filter(line -> line.startsWith("trace "))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String run(int threads) throws Exception {
+        List<String> words = new ArrayList<>(ThisProgram.words());
+        words.add(words.indexOf("-cp"), "-Xmx160m");
+        words.addAll(List.of("run", "large.yaml", "--threads", Integer.toString(threads)));
+        Path log = folder.resolve("said.txt");
+        Process process = new ProcessBuilder(words)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        if (!process.waitFor(3, TimeUnit.MINUTES)) {
+            process.destroyForcibly();
+        }
+        int code = process.waitFor();
+        String said = Files.readString(log);
+        assertEquals(0, code, said);
+        return said;
+    }
+}
