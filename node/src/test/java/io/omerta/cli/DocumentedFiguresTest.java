@@ -1,0 +1,53 @@
+package io.omerta.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The estimates in a table of the manual are those that its scenario prints. */
+class DocumentedFiguresTest {
+    private static final Path ROOT =
+            Path.of(System.getProperty("basedir", ".")).toAbsolutePath().resolveSibling("");
+    private static final Pattern ESTIMATE = Pattern.compile("−?[\\d,.]+ ± [\\d,.]+");
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "society.md, What attacks return, trust-attacks.yaml",
+        "society.md, What policy costs honest people, policy-cost.yaml",
+        "markets.md, What volunteers are worth, volunteer-costs.yaml"
+    })
+    void ofEconomies(String page, String heading, String scenario) throws IOException {
+        List<String> documented = Files.readAllLines(ROOT.resolve("sim-economics/docs/" + page)).stream()
+                .dropWhile(line -> !line.endsWith("# " + heading))
+                .dropWhile(line -> !line.startsWith("|"))
+                .takeWhile(line -> line.startsWith("|"))
+                .flatMap(line -> estimates(line).stream())
+                .toList();
+        Transcript transcript = Transcript.ofFiles();
+        String file = ROOT.resolve("scenarios/economics/" + scenario).toString();
+
+        assertEquals(0, Omerta.run(transcript.terminal(), "run", file, "--out", folder.toString()), transcript.err());
+
+        List<String> printed = estimates(transcript.out());
+        assertFalse(documented.isEmpty());
+        assertEquals(
+                List.of(),
+                documented.stream().filter(figure -> !printed.contains(figure)).toList());
+    }
+
+    private static List<String> estimates(String text) {
+        return ESTIMATE.matcher(text).results().map(MatchResult::group).toList();
+    }
+}
