@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A scenario of sessions that runs in the simulator and on live nodes, which begin with the same keys, chains and clocks. */
 public final class ComparedScenario {
@@ -56,13 +57,17 @@ public final class ComparedScenario {
         this.seed = RandomStreams.replicationSeed(scenario.seed(), 0);
     }
 
-    /** @throws InvalidInputException if the scenario cannot run on live nodes */
-    public static ComparedScenario load(Path file) {
-        if (!(ScenarioLoader.load(file, List.of()).subject() instanceof Subject.Mesh mesh)
+    /**
+     * @param changes as {@code --set} takes them
+     * @throws InvalidInputException if the scenario cannot run on live nodes
+     */
+    public static ComparedScenario load(Path file, String... changes) {
+        if (!(ScenarioLoader.load(file, List.of(changes)).subject() instanceof Subject.Mesh mesh)
                 || !(mesh.workload() instanceof SessionsSpec)) {
             throw new InvalidInputException(file + ": live nodes have sessions, but this scenario has none");
         }
-        Scenario scenario = ScenarioLoader.load(file, AS_LIVE);
+        Scenario scenario = ScenarioLoader.load(
+                file, Stream.concat(Stream.of(changes), AS_LIVE.stream()).toList());
         SessionsSpec sessions = (SessionsSpec) scenario.mesh().workload();
         int nodes = scenario.mesh().network().nodes().count();
         Long durationNanos = scenario.durationNanos();

@@ -33,6 +33,12 @@ final class DevnetCompareCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "FILE", description = "The scenario; it takes its duration in real time.")
     private Path file = Path.of("");
 
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "Change a value of the scenario, such as seed=2; may be repeated.")
+    private List<String> changes = new ArrayList<>();
+
     @Option(names = "--json", description = "Print JSON for programs to read.")
     private boolean json;
 
@@ -42,7 +48,7 @@ final class DevnetCompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        ComparedScenario scenario = ComparedScenario.load(file);
+        ComparedScenario scenario = ComparedScenario.load(file, changes.toArray(String[]::new));
         terminal.err()
                 .println("this takes up to " + (scenario.durationNanos() / 1_000_000_000 + 60)
                         + " s: live nodes live in real time");

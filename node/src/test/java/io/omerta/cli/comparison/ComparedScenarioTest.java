@@ -95,6 +95,14 @@ class ComparedScenarioTest {
     }
 
     @Test
+    void changesAreMadeBeforeTheScenarioIsJudged() throws IOException {
+        assertEquals(
+                9_000_000_000L,
+                ComparedScenario.load(file(TOO_FEW), "duration=9 s").durationNanos());
+        assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file(TOO_FEW), "network.nodes=17"));
+    }
+
+    @Test
     void aSessionThatDidNotHappenIsADifference() throws IOException {
         SimulatedSessions simulated = ComparedScenario.load(file(TOO_FEW)).simulated(0);
         SessionTally nothing = new SessionTally(0, List.of(), SessionTally.Transit.WHOLE);
