@@ -13,6 +13,9 @@ import io.omerta.protocol.explore.Progress;
 import io.omerta.protocol.explore.Report;
 import io.omerta.protocol.explore.ToldRun;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.run.HeapWatch;
+import io.omerta.scenarios.run.InconclusiveRun;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.io.IOException;
@@ -263,28 +266,46 @@ public final class CheckCommand implements Callable<Integer> {
         return command.options;
     }
 
-    /** Tells how far an exploration has come, ends it when the user wants, and measures how long it takes. */
+    /** Tells how far an exploration has come, ends it when the user wants or memory is full, and measures how long it takes. */
     private final class Watched {
         private long nanos;
         private boolean interrupted;
+        private int found;
         private final List<Long> movesBefore = new ArrayList<>();
 
         Report over(Function<Progress, Report> exploration) {
             long start = System.nanoTime();
+            HeapWatch heap = new HeapWatch();
             try (ProgressLine line = new ProgressLine(terminal);
                     Interruption interruption = new Interruption(terminal)) {
                 return exploration.apply((states, transitions, depth) -> {
                     line.update(() ->
                             String.format(Locale.ROOT, "%,d states, %,d moves, depth %d", states, transitions, depth));
+                    found = states;
                     interrupted = interruption.token().isCancelled();
+                    if (heap.look() == HeapWatch.State.CHOKED) {
+                        line.println(Warnings.note(full()));
+                        return false;
+                    }
                     if (states == 0 && !interrupted) {
                         movesBefore.add(transitions);
                     }
                     return !interrupted;
                 });
+            } catch (OutOfMemoryError atOnce) {
+                throw new InconclusiveRun(
+                        full() + (found > 0 ? ", or --states " + found + " for a report of those" : ""), atOnce);
             } finally {
                 nanos = System.nanoTime() - start;
             }
+        }
+
+        private String full() {
+            return String.format(
+                    Locale.ROOT,
+                    "the heap of %d MiB is full%s; set OMERTA_JAVA_OPTS=-Xmx... for more",
+                    Runtime.getRuntime().maxMemory() >> 20,
+                    found > 0 ? String.format(Locale.ROOT, " after %,d states", found) : "");
         }
 
         /** Moves made until each random run began; a search through all states tells none. */

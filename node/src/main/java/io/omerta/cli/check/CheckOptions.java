@@ -1,7 +1,7 @@
 package io.omerta.cli.check;
 
 import io.omerta.cli.files.OmtFiles;
-import io.omerta.cli.files.OmtImports;
+import io.omerta.cli.files.OmtRoot;
 import io.omerta.protocol.explore.Bounds;
 import io.omerta.protocol.explore.Faults;
 import io.omerta.protocol.explore.ParameterText;
@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
@@ -130,6 +131,9 @@ final class CheckOptions {
     @Option(names = "--exact", description = "Count every state, also those that differ in nothing that matters.")
     private boolean exact;
 
+    @Mixin
+    private OmtRoot root = new OmtRoot();
+
     boolean isFileGiven() {
         return !file.equals(NO_FILE);
     }
@@ -146,6 +150,7 @@ final class CheckOptions {
         for (; above != null; above = above.getParent()) {
             if (Files.exists(above.resolve(file))) {
                 file = above.resolve(file);
+                root.namedIn(above);
                 return true;
             }
         }
@@ -237,7 +242,7 @@ final class CheckOptions {
     private ProtocolModel model() {
         OmtFiles files = new OmtFiles(Path.of(""));
         OmtFiles.Chosen chosen = files.choose(List.of(file)).get(0);
-        CheckedProtocol checked = Checker.check(files.source(chosen.path()), OmtImports.around(files, chosen));
+        CheckedProtocol checked = Checker.check(files.source(chosen.path()), root.imports(files, chosen));
         if (checked.model() != null) {
             return checked.model();
         }

@@ -18,7 +18,8 @@ import picocli.CommandLine.Model.OptionSpec;
 /** What {@code omerta check} tried as a table: the exploration, then each random run, with the options that both had. */
 final class CheckTries {
     /** Options that say nothing of what is explored. */
-    private static final Set<String> OTHERS = Set.of("--replay", "--seed", "--out", "--json", "--help", "--version");
+    private static final Set<String> OTHERS =
+            Set.of("--root", "--replay", "--seed", "--out", "--json", "--help", "--version");
 
     private final long seed;
     private final Map<String, String> settings = new LinkedHashMap<>();

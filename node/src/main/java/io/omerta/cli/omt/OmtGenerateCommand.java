@@ -1,6 +1,7 @@
 package io.omerta.cli.omt;
 
 import io.omerta.cli.files.OmtFiles;
+import io.omerta.cli.files.OmtRoot;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.protocol.language.check.CheckedProtocol;

@@ -48,6 +48,19 @@ class CheckCommandTest {
         assertEquals("", transcript.err());
     }
 
+    @Test
+    void importsAreLookedForWhereTheLinterWouldAndSoInAReplay() throws IOException {
+        String patience = "parameters (\n    PATIENCE = 5 seconds\n)\n";
+        Path library = Files.createDirectory(folder.resolve("library"));
+        Files.writeString(library.resolve("times.omt"), patience);
+        String file = file(FORGETFUL.replace(patience, "imports times\n"));
+        Path out = folder.resolve("found");
+
+        assertEquals(3, check(file));
+        assertEquals(1, check(file, "--root", library.toString(), "--out", out.toString()), transcript.err());
+        assertEquals(1, check("--replay", out.resolve("counterexample.txt").toString()), transcript.err());
+    }
+
     /** Who waits for nothing in particular is done at once, but after the deadline the clock says otherwise. */
     @Test
     void aDeadlineIsNotSaidToHoldWhereNoClockRuns() {

@@ -13,8 +13,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process with more threads than its heap has room for. */
+/** Processes that are asked for more than their heap has room for. */
 class ShortMemoryTest {
+    private static final Path ROOT =
+            Path.of(System.getProperty("basedir", ".")).toAbsolutePath().resolveSibling("");
     private static final String LARGE =
             """
             schema_version: 1
@@ -28,15 +30,26 @@ class ShortMemoryTest {
     Path folder;
 
     @Test
-    void comesToTheSameTraceWithFewerOfThem() throws Exception {
+    void aRunComesToTheSameTraceWithFewerThreads() throws Exception {
         Files.writeString(folder.resolve("large.yaml"), LARGE);
 
-        String crowded = run(8);
-        String alone = run(1);
+        String crowded = said(0, "-Xmx160m", "run", "large.yaml", "--threads", "8");
+        String alone = said(0, "-Xmx160m", "run", "large.yaml", "--threads", "1");
 
         assertTrue(crowded.contains("Warning: memory is too short for 8 replications at once"), crowded);
         assertFalse(alone.contains("memory is too short"), alone);
         assertEquals(trace(alone), trace(crowded));
+    }
+
+    @Test
+    void aSearchSaysHowFarItHasCome() throws Exception {
+        String shipped = ROOT.resolve("protocol/src/main/resources/io/omerta/protocol/transaction")
+                .toString();
+
+        String said =
+                said(2, "-Xmx64m", "check", shipped + "/v2/01_attestation.omt", "--root", shipped, "--drops", "2");
+
+        assertTrue(said.contains(" MiB is full after ") && said.contains("inconclusive"), said);
     }
 
     private static String trace(String said) {
@@ -46,10 +59,10 @@ class ShortMemoryTest {
                 .orElseThrow();
     }
 
-    private String run(int threads) throws Exception {
+    private String said(int expectedCode, String heap, String... arguments) throws Exception {
         List<String> words = new ArrayList<>(ThisProgram.words());
-        words.add(words.indexOf("-cp"), "-Xmx160m");
-        words.addAll(List.of("run", "large.yaml", "--threads", Integer.toString(threads)));
+        words.add(words.indexOf("-cp"), heap);
+        words.addAll(List.of(arguments));
         Path log = folder.resolve("said.txt");
         Process process = new ProcessBuilder(words)
                 .directory(folder.toFile())
@@ -61,7 +74,7 @@ class ShortMemoryTest {
         }
         int code = process.waitFor();
         String said = Files.readString(log);
-        assertEquals(0, code, said);
+        assertEquals(expectedCode, code, said);
         return said;
     }
 }

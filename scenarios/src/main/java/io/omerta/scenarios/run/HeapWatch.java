@@ -14,17 +14,19 @@ import org.jspecify.annotations.Nullable;
  * Tells how full the heap has become since the watch was made. Java itself collects a full heap for minutes before it gives up.
  * Safe for use by several threads.
  */
-final class HeapWatch {
+public final class HeapWatch {
     private static final double CROWDED_SHARE = 0.85;
+    private static final double SPILLED_SHARE = 0.9;
     private static final double CHOKED_SHARE = 0.95;
     private static final int CHOKED_COLLECTIONS = 5;
     private static final long CHOKED_MILLIS = 5_000;
 
-    enum State {
+    /** How full it is. */
+    public enum State {
         ROOMY,
         /** What has survived a collection nearly fills the room for old objects. */
         CROWDED,
-        /** Crowded, and for several collections of the whole heap hardly anything else was done. */
+        /** Crowded, and the room for new objects is full as well, or several collections have left time for hardly anything. */
         CHOKED
     }
 
@@ -32,10 +34,11 @@ final class HeapWatch {
      * What Java says of the room for old objects.
      *
      * @param survived the share of it that was in use after its last collection
+     * @param spilled the share of the room for new objects that the last collection could not free
      * @param collections of the whole heap so far
      * @param collectingMillis time that all collections have stopped the program
      */
-    record Reading(double survived, long collections, long collectingMillis, long nowMillis) {}
+    record Reading(double survived, double spilled, long collections, long collectingMillis, long nowMillis) {}
 
     private final Supplier<@Nullable Reading> readings;
 
@@ -44,7 +47,7 @@ final class HeapWatch {
 
     private @Nullable Reading crowdedSince;
 
-    HeapWatch() {
+    public HeapWatch() {
         this(HeapWatch::read);
     }
 
@@ -55,11 +58,14 @@ final class HeapWatch {
         this.survivedBefore = before == null ? 0 : before.survived();
     }
 
-    synchronized State look() {
+    public synchronized State look() {
         Reading now = readings.get();
         if (now == null || now.survived() < CROWDED_SHARE || now.survived() == survivedBefore) {
             crowdedSince = null;
             return State.ROOMY;
+        }
+        if (now.spilled() >= SPILLED_SHARE) {
+            return State.CHOKED;
         }
         if (crowdedSince == null) {
             crowdedSince = now;
@@ -88,6 +94,16 @@ final class HeapWatch {
         return null;
     }
 
+    private static double spilled() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getName().contains("Eden"))
+                .map(MemoryPoolMXBean::getCollectionUsage)
+                .filter(usage -> usage != null && usage.getCommitted() > 0)
+                .mapToDouble(usage -> (double) usage.getUsed() / usage.getCommitted())
+                .max()
+                .orElse(0);
+    }
+
     private static @Nullable Reading read(MemoryPoolMXBean old) {
         MemoryUsage survived = old.getCollectionUsage();
         if (survived == null || survived.getMax() <= 0) {
@@ -99,6 +115,7 @@ final class HeapWatch {
                 .toList();
         return new Reading(
                 (double) survived.getUsed() / survived.getMax(),
+                spilled(),
                 stopping.stream()
                         .filter(collector ->
                                 List.of(collector.getMemoryPoolNames()).contains(old.getName()))

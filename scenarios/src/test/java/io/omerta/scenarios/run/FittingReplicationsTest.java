@@ -36,7 +36,7 @@ class FittingReplicationsTest {
         full = false;
         return new HeapWatch(() -> {
             long count = readings.incrementAndGet();
-            return full ? new HeapWatch.Reading(0.99, count, 1000 * count, 1000 * count) : null;
+            return full ? new HeapWatch.Reading(0.99, 0, count, 1000 * count, 1000 * count) : null;
         });
     }
 

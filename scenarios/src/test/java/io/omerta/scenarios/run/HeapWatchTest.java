@@ -27,14 +27,19 @@ class HeapWatchTest {
     void aHeapIsCrowdedByWhatSurvives() {
         assertEquals(
                 List.of(State.ROOMY, State.ROOMY, State.CROWDED, State.ROOMY),
-                states(null, null, new Reading(0.8, 1, 0, 0), new Reading(0.9, 2, 0, 0), new Reading(0.5, 3, 0, 0)));
+                states(
+                        null,
+                        null,
+                        new Reading(0.8, 0, 1, 0, 0),
+                        new Reading(0.9, 0, 2, 0, 0),
+                        new Reading(0.5, 0, 3, 0, 0)));
     }
 
     @Test
     void whatAnEarlierRunHasLeftDoesNotCount() {
         assertEquals(
                 List.of(State.ROOMY, State.CROWDED),
-                states(new Reading(0.99, 7, 0, 0), new Reading(0.99, 7, 0, 9), new Reading(0.9, 8, 0, 20)));
+                states(new Reading(0.99, 0, 7, 0, 0), new Reading(0.99, 0, 7, 0, 9), new Reading(0.9, 0, 8, 0, 20)));
     }
 
     @Test
@@ -43,18 +48,25 @@ class HeapWatchTest {
                 List.of(State.CROWDED, State.CROWDED, State.CHOKED),
                 states(
                         null,
-                        new Reading(0.9, 1, 0, 0),
-                        new Reading(0.95, 11, 50_000, 100_000),
-                        new Reading(0.99, 16, 59_600, 110_000)));
+                        new Reading(0.9, 0, 1, 0, 0),
+                        new Reading(0.95, 0, 11, 50_000, 100_000),
+                        new Reading(0.99, 0, 16, 59_600, 110_000)));
+    }
+
+    @Test
+    void orWhenWhatSurvivesFillsTheRoomForNewObjectsToo() {
+        assertEquals(
+                List.of(State.CROWDED, State.CHOKED),
+                states(null, new Reading(0.99, 0.5, 1, 0, 0), new Reading(0.99, 0.95, 2, 0, 1)));
     }
 
     @Test
     void neitherOneLongCollectionNorAFewShortOnesChokeIt() {
         assertEquals(
                 List.of(State.CROWDED, State.CROWDED),
-                states(null, new Reading(0.9, 1, 0, 0), new Reading(0.91, 2, 60_000, 60_001)));
+                states(null, new Reading(0.9, 0, 1, 0, 0), new Reading(0.91, 0, 2, 60_000, 60_001)));
         assertEquals(
                 List.of(State.CROWDED, State.CROWDED),
-                states(null, new Reading(0.9, 1, 0, 0), new Reading(0.91, 9, 400, 401)));
+                states(null, new Reading(0.9, 0, 1, 0, 0), new Reading(0.91, 0, 9, 400, 401)));
     }
 }

@@ -1,7 +1,5 @@
-package io.omerta.cli.omt;
+package io.omerta.cli.files;
 
-import io.omerta.cli.files.OmtFiles;
-import io.omerta.cli.files.OmtImports;
 import io.omerta.protocol.language.check.ImportSource;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.nio.file.Files;
@@ -10,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option that says where imports are looked for. */
-final class OmtRoot {
+public final class OmtRoot {
     @Option(
             names = "--root",
             paramLabel = "DIR",
@@ -18,12 +16,17 @@ final class OmtRoot {
                     + " up to the present one).")
     private @Nullable Path root;
 
+    /** Takes the directory as one that was named in another folder. */
+    public void namedIn(Path folder) {
+        root = root == null ? null : folder.resolve(root);
+    }
+
     /**
      * The imports of a file.
      *
      * @throws InvalidInputException if the directory told does not exist
      */
-    ImportSource imports(OmtFiles files, OmtFiles.Chosen file) {
+    public ImportSource imports(OmtFiles files, OmtFiles.Chosen file) {
         if (root == null) {
             return OmtImports.around(files, file);
         }
