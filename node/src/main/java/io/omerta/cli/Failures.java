@@ -8,6 +8,7 @@ import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.FailedRun;
+import io.omerta.scenarios.run.HeapWatch;
 import io.omerta.scenarios.run.InconclusiveRun;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,9 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -99,10 +98,8 @@ final class Failures {
 
     /** What comes before the word about the stack trace. */
     private static String what(Throwable failure) {
-        boolean lacksMemory = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(OutOfMemoryError.class::isInstance);
-        String heap = "the heap is limited to " + (Runtime.getRuntime().maxMemory() >> 20)
-                + " MiB, set OMERTA_JAVA_OPTS=-Xmx... for more";
+        boolean lacksMemory = HeapWatch.lacksMemory(failure);
+        String heap = HeapWatch.remedy();
         if (failure instanceof FailedRun) {
             return failure.getMessage() + "\n"
                     + (lacksMemory

@@ -301,11 +301,8 @@ public final class CheckCommand implements Callable<Integer> {
         }
 
         private String full() {
-            return String.format(
-                    Locale.ROOT,
-                    "the heap of %d MiB is full%s; set OMERTA_JAVA_OPTS=-Xmx... for more",
-                    Runtime.getRuntime().maxMemory() >> 20,
-                    found > 0 ? String.format(Locale.ROOT, " after %,d states", found) : "");
+            String after = found > 0 ? String.format(Locale.ROOT, " after %,d states", found) : "";
+            return "memory is full" + after + "; " + HeapWatch.remedy();
         }
 
         /** Moves made until each random run began; a search through all states tells none. */

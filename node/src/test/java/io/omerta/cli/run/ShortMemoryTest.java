@@ -49,7 +49,16 @@ class ShortMemoryTest {
         String said =
                 said(2, "-Xmx64m", "check", shipped + "/v2/01_attestation.omt", "--root", shipped, "--drops", "2");
 
-        assertTrue(said.contains(" MiB is full after ") && said.contains("inconclusive"), said);
+        assertTrue(said.contains("memory is full after ") && said.contains("inconclusive"), said);
+    }
+
+    @Test
+    void aHuntDoesNotTakeItForAFinding() throws Exception {
+        String lives = ROOT.resolve("scenarios/protocol/many-lives.yaml").toString();
+
+        String said = said(2, "-Xmx64m", "hunt", lives, "--runs", "1");
+
+        assertTrue(said.contains("a run has filled the memory"), said);
     }
 
     private static String trace(String said) {

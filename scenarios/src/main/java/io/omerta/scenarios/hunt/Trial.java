@@ -2,11 +2,11 @@ package io.omerta.scenarios.hunt;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.FailedRun;
+import io.omerta.scenarios.run.HeapWatch;
 import io.omerta.scenarios.run.InconclusiveRun;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunOutcome;
-import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,9 +62,11 @@ public record Trial(List<Violation> violated, long events, String trace, long en
      * @param mostEvents a run with more is broken off
      * @param isOver asked now and then whether it is to be broken off anyway
      * @return null if it came to no result, or was broken off
+     * @throws InconclusiveRun if it lacks memory: on another computer it might not
      */
     static @Nullable Trial of(Scenario scenario, long mostEvents, BooleanSupplier isOver) {
         CancellationToken tooLong = new CancellationToken();
+        AtomicLong executed = new AtomicLong();
         RunContext context = new RunContext(
                 1,
                 COMMAND,
@@ -76,16 +79,23 @@ public record Trial(List<Violation> violated, long events, String trace, long en
                     }
                 },
                 tooLong,
-                variant -> ScenarioReplication.UNWATCHED);
+                variant -> (replication, kernel) ->
+                        () -> executed.addAndGet(kernel.trace().events()));
         RunOutcome outcome;
         try {
             outcome = ScenarioRun.run(scenario, context);
-        } catch (FailedRun failure) {
+        } catch (FailedRun | OutOfMemoryError failure) {
+            if (HeapWatch.lacksMemory(failure)) {
+                throw new InconclusiveRun("a run has filled the memory; " + HeapWatch.remedy(), failure);
+            }
+            if (executed.get() > mostEvents) {
+                return null;
+            }
             String what =
                     String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
             return new Trial(
                     List.of(new Violation(FAILURE, "every run comes to its end", what)),
-                    mostEvents,
+                    executed.get(),
                     "",
                     0,
                     Coverage.NONE);

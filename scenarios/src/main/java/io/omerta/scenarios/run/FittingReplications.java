@@ -9,12 +9,10 @@ import io.omerta.sim.replication.ReplicationFailure;
 import io.omerta.sim.replication.ReplicationResults;
 import io.omerta.sim.replication.Replications;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Runs as many replications at once as fit into the heap. What one of them needs shows only while it runs: so if memory becomes
@@ -62,7 +60,7 @@ final class FittingReplications {
                     throw choked(seed, first, finished);
                 }
             } catch (ReplicationFailure | OutOfMemoryError failure) {
-                if (!lacksMemory(failure) || !attempt.canBeFewer.getAsBoolean()) {
+                if (!HeapWatch.lacksMemory(failure) || !attempt.canBeFewer.getAsBoolean()) {
                     throw failure;
                 }
             }
@@ -83,11 +81,6 @@ final class FittingReplications {
                 index,
                 RandomStreams.replicationSeed(seed, index),
                 new OutOfMemoryError("the heap is so full that nearly all time goes into collecting it"));
-    }
-
-    private static boolean lacksMemory(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(OutOfMemoryError.class::isInstance);
     }
 
     /** The replications with one number of threads. */

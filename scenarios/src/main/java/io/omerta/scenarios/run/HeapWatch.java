@@ -6,8 +6,10 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +58,18 @@ public final class HeapWatch {
         this.readings = readings;
         Reading before = readings.get();
         this.survivedBefore = before == null ? 0 : before.survived();
+    }
+
+    /** Whether something failed for lack of memory, which says nothing about what was run. */
+    public static boolean lacksMemory(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(OutOfMemoryError.class::isInstance);
+    }
+
+    /** The limit of the heap, and how to raise it. */
+    public static String remedy() {
+        return "the heap is limited to " + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MiB, set OMERTA_JAVA_OPTS=-Xmx... for more";
     }
 
     public synchronized State look() {

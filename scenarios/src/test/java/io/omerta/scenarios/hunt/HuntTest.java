@@ -14,6 +14,7 @@ import io.omerta.scenarios.run.Runs;
 import io.omerta.scenarios.run.UnmeasuredMetric;
 import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -65,6 +66,36 @@ class HuntTest {
 
     private static Hunt.Result hunt(Scenario scenario, int runs) {
         return Hunt.run(scenario, Path.of(""), Set.of(), trials(runs), (draft, trial, covered) -> {});
+    }
+
+    @Test
+    void aRunThatFailsHasTheEventsThatLedThere(@TempDir Path folder) throws IOException {
+        Files.writeString(
+                folder.resolve("restless.omt"),
+                """
+                transaction restless "Restless"
+                parameters ( AT_ONCE = 0 seconds )
+                actor Sleeper (
+                    trigger lie_down() in [UP]
+                    state UP initial idle
+                    state TURNING idle
+                    UP -> TURNING on lie_down
+                    TURNING -> TURNING on timeout(AT_ONCE)
+                )
+                """);
+        Scenario restless = ScenarioLoader.loadText(
+                "prey.yaml",
+                CABAL,
+                folder,
+                List.of(
+                        "duration=1 min",
+                        "workload={type: protocol, file: restless.omt, calls: [\"Sleeper.lie_down()\"], sessions: 1}"));
+
+        Trial failed = Objects.requireNonNull(Trial.of(restless, Long.MAX_VALUE, () -> false));
+
+        assertNotNull(failed.of(Trial.FAILURE));
+        assertEquals(failed, Trial.of(restless, failed.events(), () -> false));
+        assertNull(Trial.of(restless, failed.events() - 1, () -> false));
     }
 
     @Test
