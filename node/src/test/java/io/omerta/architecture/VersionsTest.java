@@ -2,9 +2,9 @@ package io.omerta.architecture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.cli.Project;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -13,14 +13,12 @@ import org.junit.jupiter.api.Test;
 
 /** Projects that build on Omerta import sim-core/bom for the versions of its modules. */
 class VersionsTest {
-    private static final Path ROOT =
-            Path.of(System.getProperty("basedir", ".")).toAbsolutePath().resolveSibling("");
 
     @Test
     void theBillOfMaterialsNamesEveryModule() throws IOException {
-        Set<String> modules = found("<module>([^<]+)</module>", Files.readString(ROOT.resolve("pom.xml")));
+        Set<String> modules = found("<module>([^<]+)</module>", Files.readString(Project.ROOT.resolve("pom.xml")));
         modules.remove("sim-core/bom");
-        String bom = Files.readString(ROOT.resolve("sim-core/bom/pom.xml"));
+        String bom = Files.readString(Project.ROOT.resolve("sim-core/bom/pom.xml"));
 
         assertEquals(
                 modules,
@@ -32,8 +30,8 @@ class VersionsTest {
         String version = "(?s)^.*?<version>([^<]+)</version>.*$";
 
         assertEquals(
-                Files.readString(ROOT.resolve("pom.xml")).replaceFirst(version, "$1"),
-                Files.readString(ROOT.resolve("sim-core/bom/pom.xml")).replaceFirst(version, "$1"));
+                Files.readString(Project.ROOT.resolve("pom.xml")).replaceFirst(version, "$1"),
+                Files.readString(Project.ROOT.resolve("sim-core/bom/pom.xml")).replaceFirst(version, "$1"));
     }
 
     private static Set<String> found(String pattern, String text) {

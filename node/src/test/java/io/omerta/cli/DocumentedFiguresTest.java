@@ -15,8 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The estimates in a table of the manual are those that its scenario prints. */
 class DocumentedFiguresTest {
-    private static final Path ROOT =
-            Path.of(System.getProperty("basedir", ".")).toAbsolutePath().resolveSibling("");
     private static final Pattern ESTIMATE = Pattern.compile("−?[\\d,.]+ ± [\\d,.]+");
 
     @TempDir
@@ -29,14 +27,14 @@ class DocumentedFiguresTest {
         "markets.md, What volunteers are worth, volunteer-costs.yaml"
     })
     void ofEconomies(String page, String heading, String scenario) throws IOException {
-        List<String> documented = Files.readAllLines(ROOT.resolve("sim-economics/docs/" + page)).stream()
+        List<String> documented = Files.readAllLines(Project.ROOT.resolve("sim-economics/docs/" + page)).stream()
                 .dropWhile(line -> !line.endsWith("# " + heading))
                 .dropWhile(line -> !line.startsWith("|"))
                 .takeWhile(line -> line.startsWith("|"))
                 .flatMap(line -> estimates(line).stream())
                 .toList();
         Transcript transcript = Transcript.ofFiles();
-        String file = ROOT.resolve("scenarios/economics/" + scenario).toString();
+        String file = Project.ROOT.resolve("scenarios/economics/" + scenario).toString();
 
         assertEquals(0, Omerta.run(transcript.terminal(), "run", file, "--out", folder.toString()), transcript.err());
 

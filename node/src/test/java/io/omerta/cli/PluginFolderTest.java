@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plug-in that is a folder: named as its workload is, behind a link, or with scenario and results in it. */
 final class PluginFolderTest {
-    private static final Path MODEL = Path.of(System.getProperty("basedir", "."), "../scenarios/docs/token/Token.java");
+    private static final Path MODEL = Project.ROOT.resolve("scenarios/docs/token/Token.java");
 
     private final Transcript transcript = Transcript.ofFiles();
 

@@ -17,8 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every command of the tutorial, as a reader would type it, ends as the page says. */
 class TutorialTest {
-    private static final Path ROOT =
-            Path.of(System.getProperty("basedir", ".")).toAbsolutePath().resolveSibling("");
     private static final Pattern COMMAND = Pattern.compile("(?m)^\\./omerta (.*?)(?: {3}# ends with (\\d))?$");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
 
@@ -28,7 +26,7 @@ class TutorialTest {
     @TestFactory
     Stream<DynamicTest> everyCommandEndsAsItSays() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        Matcher command = COMMAND.matcher(Files.readString(ROOT.resolve("scenarios/docs/tutorial.md")));
+        Matcher command = COMMAND.matcher(Files.readString(Project.ROOT.resolve("scenarios/docs/tutorial.md")));
         while (command.find()) {
             int code = command.group(2) == null ? 0 : Integer.parseInt(command.group(2));
             String line = command.group(1);
@@ -47,7 +45,8 @@ class TutorialTest {
         Matcher word = WORD.matcher(line);
         while (word.find()) {
             String text = word.group(1) == null ? word.group(2) : word.group(1);
-            arguments.add(text.startsWith("scenarios/") ? ROOT.resolve(text).toString() : text);
+            arguments.add(
+                    text.startsWith("scenarios/") ? Project.ROOT.resolve(text).toString() : text);
         }
         switch (arguments.get(0)) {
             case "run", "sweep" -> arguments.addAll(List.of("--out", folder.toString()));

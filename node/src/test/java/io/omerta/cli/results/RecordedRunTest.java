@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.Omerta;
+import io.omerta.cli.Project;
 import io.omerta.cli.SmallScenario;
 import io.omerta.cli.Transcript;
 import io.omerta.cli.terminal.CliExit;
@@ -151,7 +152,7 @@ class RecordedRunTest {
         "{}/other/commit.omt, other/shared"
     })
     void whatAProtocolImportsIsFoundInTheFolderOfTheRun(String named, String imported) throws IOException {
-        Path shipped = Path.of(System.getProperty("basedir", "."), "../scenarios/commit");
+        Path shipped = Project.ROOT.resolve("scenarios/commit");
         Path work = folder.resolve("work");
         Path own = Files.createDirectories(work.resolve("own"));
         String path = named.replace("{}", work.toString());

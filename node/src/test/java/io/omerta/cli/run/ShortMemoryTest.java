@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.cli.Project;
 import io.omerta.cli.process.ThisProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that are asked for more than their heap has room for. */
 class ShortMemoryTest {
-    private static final Path ROOT =
-            Path.of(System.getProperty("basedir", ".")).toAbsolutePath().resolveSibling("");
     private static final String LARGE =
             """
             schema_version: 1
@@ -43,7 +42,8 @@ class ShortMemoryTest {
 
     @Test
     void aSearchSaysHowFarItHasCome() throws Exception {
-        String shipped = ROOT.resolve("protocol/src/main/resources/io/omerta/protocol/transaction")
+        String shipped = Project.ROOT
+                .resolve("protocol/src/main/resources/io/omerta/protocol/transaction")
                 .toString();
 
         String said =
@@ -54,7 +54,8 @@ class ShortMemoryTest {
 
     @Test
     void aHuntDoesNotTakeItForAFinding() throws Exception {
-        String lives = ROOT.resolve("scenarios/protocol/many-lives.yaml").toString();
+        String lives =
+                Project.ROOT.resolve("scenarios/protocol/many-lives.yaml").toString();
 
         String said = said(2, "-Xmx64m", "hunt", lives, "--runs", "1");
 

@@ -3,6 +3,7 @@ package io.omerta.cli.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.cli.Project;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.ScenarioFile;
@@ -79,7 +80,7 @@ class OwnModelTest {
 
     @Test
     void theMendedModelHoldsWhatTheFirstDoesNot() {
-        Path page = Path.of(System.getProperty("basedir", "."), "../scenarios/docs/token/token.yaml");
+        Path page = Project.ROOT.resolve("scenarios/docs/token/token.yaml");
 
         Scenario scenario = ScenarioLoader.load(page, List.of());
 

@@ -102,9 +102,7 @@ public record Trial(List<Violation> violated, long events, String trace, long en
         } catch (InconclusiveRun nothing) {
             return null;
         }
-        long events = outcome.traces().stream()
-                .mapToLong(each -> each.trace().events())
-                .sum();
+        long events = executed.get();
         return events > mostEvents || outcome.traces().isEmpty()
                 ? null
                 : new Trial(

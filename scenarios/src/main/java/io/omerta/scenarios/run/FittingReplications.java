@@ -56,9 +56,7 @@ final class FittingReplications {
                 if (results.complete() || !attempt.isShort || run.cancellation().isCancelled()) {
                     return results;
                 }
-                if (!attempt.canBeFewer.getAsBoolean()) {
-                    throw choked(seed, first, finished);
-                }
+                throw choked(seed, first, finished);
             } catch (ReplicationFailure | OutOfMemoryError failure) {
                 if (!HeapWatch.lacksMemory(failure) || !attempt.canBeFewer.getAsBoolean()) {
                     throw failure;
