@@ -46,7 +46,7 @@ public final class DiffCommand implements Callable<Integer> {
         }
         RecordedRun first = RecordedRun.open(one);
         RecordedRun second = RecordedRun.open(two);
-        RunComparison.Divergence divergence = RunComparison.compare(first.side(), second.side());
+        RunComparison.Divergence divergence = first.divergence(second.side(), terminal);
         List<ReplicationRecord> mine = first.recorded().traces();
         List<ReplicationRecord> theirs = second.recorded().traces();
         long common = RunComparison.common(mine, theirs).size();

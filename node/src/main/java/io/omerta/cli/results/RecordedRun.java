@@ -1,6 +1,9 @@
 package io.omerta.cli.results;
 
 import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.ShownProgress;
+import io.omerta.cli.terminal.Terminal;
 import io.omerta.reports.RunReport;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.yaml.TextFile;
@@ -88,6 +91,13 @@ public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scena
 
     RunComparison.Side side() {
         return new RunComparison.Side(directory.toString(), recorded.traces(), scenario::variant);
+    }
+
+    /** Where it first differs from another, which is found by running both again; null if they agree. */
+    RunComparison.@Nullable Divergence divergence(RunComparison.Side other, Terminal terminal) {
+        try (ProgressLine line = new ProgressLine(terminal)) {
+            return RunComparison.compare(side(), other, ShownProgress.ofEvents(line));
+        }
     }
 
     /** What is no longer as it was when the run was recorded, one line each. */

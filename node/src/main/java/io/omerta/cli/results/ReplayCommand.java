@@ -48,9 +48,8 @@ public final class ReplayCommand implements Callable<Integer> {
     public Integer call() {
         RecordedRun recorded = RecordedRun.open(run);
         RunOutcome again = again(recorded);
-        RunComparison.Divergence divergence = RunComparison.compare(
-                recorded.side(),
-                new RunComparison.Side("replay", again.traces(), recorded.side().scenarios()));
+        RunComparison.Divergence divergence = recorded.divergence(
+                new RunComparison.Side("replay", again.traces(), recorded.side().scenarios()), terminal);
         if (divergence == null) {
             return agreement(recorded, again).code();
         }

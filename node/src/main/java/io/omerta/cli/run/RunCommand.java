@@ -9,6 +9,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.view.RunView;
+import io.omerta.cli.view.Showing;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.EventExport;
 import io.omerta.scenarios.run.RunContext;
@@ -123,7 +124,7 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
             }
             CliExit exit = runOptions.finish(terminal, outcome.result(), finished);
             if (view) {
-                new RunView(finished, "", -1).write(terminal, false);
+                new RunView(finished, "", -1).write(new Showing(terminal, null, false));
             }
             return exit;
         } finally {

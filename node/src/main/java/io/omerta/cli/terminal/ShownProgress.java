@@ -3,6 +3,7 @@ package io.omerta.cli.terminal;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.Warnings;
 import java.util.Locale;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /** Says how far a run has come, how long it will take, and where it goes another way. */
@@ -20,6 +21,21 @@ public final class ShownProgress implements RunContext.RunProgress {
         this.line = line;
         this.told = told;
         this.leastTotal = leastTotal;
+    }
+
+    /** For a replication that is run again to be looked at, once or more often: takes the events of the present pass. */
+    public static LongConsumer ofEvents(ProgressLine line) {
+        return new LongConsumer() {
+            private long before;
+            private int pass = 1;
+
+            @Override
+            public void accept(long events) {
+                pass += events < before ? 1 : 0;
+                before = events;
+                line.update(() -> String.format(Locale.ROOT, "pass %d, %.1f M events", pass, events / 1e6));
+            }
+        };
     }
 
     @Override

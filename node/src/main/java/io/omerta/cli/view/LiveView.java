@@ -17,6 +17,7 @@ import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.reports.view.Recording;
+import io.omerta.reports.view.Stretch;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.SeenSteps;
 import java.io.IOException;
@@ -94,12 +95,12 @@ final class LiveView {
      * @param folders of the nodes
      * @param passphrase that seals their identities, or null
      */
-    static Recording of(List<Path> folders, char @Nullable [] passphrase, Terminal terminal) {
+    static Recording of(List<Path> folders, char @Nullable [] passphrase, Showing showing) {
         LiveView view = new LiveView(folders);
         for (int node = 0; node < folders.size(); node++) {
-            view.replay(node, passphrase, terminal);
+            view.replay(node, passphrase, showing.terminal());
         }
-        return view.recording();
+        return view.recording(showing.stretch());
     }
 
     private void replay(int node, char @Nullable [] passphrase, Terminal terminal) {
@@ -117,16 +118,20 @@ final class LiveView {
         }
     }
 
-    private Recording recording() {
+    private Recording recording(Stretch stretch) {
         steps.sort(Comparator.comparingLong(Seen::nowNanos));
         long begin = steps.isEmpty() ? 0 : steps.get(0).nowNanos();
-        Recording recording = new Recording(new Recording.Stage(
-                folders.size() == 1 ? "A live node" : folders.size() + " live nodes",
-                folders.get(0).toAbsolutePath().getParent() + ", " + steps.size() + " steps of machines",
-                List.of("nodes"),
-                List.of("nodes"),
-                new int[folders.size()],
-                folders.stream().map(folder -> folder.getFileName().toString()).toList()));
+        Recording recording = new Recording(
+                new Recording.Stage(
+                        folders.size() == 1 ? "A live node" : folders.size() + " live nodes",
+                        folders.get(0).toAbsolutePath().getParent() + ", " + steps.size() + " steps of machines",
+                        List.of("nodes"),
+                        List.of("nodes"),
+                        new int[folders.size()],
+                        folders.stream()
+                                .map(folder -> folder.getFileName().toString())
+                                .toList()),
+                stretch);
         SeenSteps seen = new SeenSteps(
                 Stream.of(ShippedTransactions.values())
                         .map(ShippedTransactions::compile)

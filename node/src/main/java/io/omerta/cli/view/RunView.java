@@ -29,7 +29,8 @@ public record RunView(Path run, String variant, int replication) {
     private static final Pattern REPLICATION = Pattern.compile("replication (\\d+)");
 
     /** Runs it again, writes the page into the directory of the run, and a trace beside it if that is wished for. */
-    public void write(Terminal terminal, boolean perfetto) throws Exception {
+    public void write(Showing showing) throws Exception {
+        Terminal terminal = showing.terminal();
         RecordedRun recorded = RecordedRun.open(run);
         ReplicationRecord shown = chosen(recorded.recorded().traces());
         String name = (shown.variant().isEmpty() ? "" : shown.variant() + "-")
@@ -39,7 +40,7 @@ public record RunView(Path run, String variant, int replication) {
                 + ", replication " + shown.trace().index() + ", seed "
                 + shown.trace().seed();
         terminal.err().println("running " + subtitle + " again ...");
-        ReplicationView.Seen seen = ReplicationView.record(
+        ReplicationView.Seen seen = showing.record(
                 recorded.scenario().variant(shown.variant()), shown.trace().seed(), subtitle);
         if (!seen.trace().equals(shown.trace().sha256())) {
             List<String> changes = recorded.changes(BuildInfo.ofProcess());
@@ -48,7 +49,7 @@ public record RunView(Path run, String variant, int replication) {
                             + (changes.isEmpty() ? "the run does not repeat itself" : String.join("; ", changes))));
             terminal.err().println(seen.recording().warning());
         }
-        new ViewFile(run, name).write(seen.recording(), terminal, perfetto);
+        new ViewFile(run, name).write(seen.recording(), showing);
     }
 
     private ReplicationRecord chosen(List<ReplicationRecord> records) throws IOException {

@@ -1,11 +1,9 @@
 package io.omerta.cli.view;
 
-import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
-import io.omerta.scenarios.run.ReplicationView;
 import io.omerta.sim.random.RandomStreams;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,11 +34,11 @@ record ScenarioView(Scenario scenario, String variant, int replication) {
         return new ScenarioView(whole.variant(chosen), chosen, replication);
     }
 
-    void write(Path out, Terminal terminal, boolean perfetto) throws Exception {
+    void write(Path out, Showing showing) throws Exception {
         long seed = RandomStreams.replicationSeed(scenario.seed(), replication);
         String subtitle = scenario.name() + (variant.isEmpty() ? "" : ", variant " + variant) + ", replication "
                 + replication + ", seed " + seed;
-        terminal.err().println("running " + subtitle + " ...");
+        showing.terminal().err().println("running " + subtitle + " ...");
         Path folder = out.resolve(scenario.name());
         try {
             Files.createDirectories(folder);
@@ -48,6 +46,6 @@ record ScenarioView(Scenario scenario, String variant, int replication) {
             throw new InvalidInputException("cannot write into " + folder + ": " + e.getMessage(), e);
         }
         new ViewFile(folder, (variant.isEmpty() ? "" : variant + "-") + replication)
-                .write(ReplicationView.record(scenario, seed, subtitle).recording(), terminal, perfetto);
+                .write(showing.record(scenario, seed, subtitle).recording(), showing);
     }
 }

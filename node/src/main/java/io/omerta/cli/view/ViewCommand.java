@@ -52,6 +52,15 @@ public final class ViewCommand implements Callable<Integer> {
     private @Nullable Integer replication;
 
     @Option(
+            names = "--from",
+            paramLabel = "TIME",
+            converter = TimeInRun.class,
+            description =
+                    "Begin the page at this time of the run, such as 20min (default: at 0, or as late as is needed for it to"
+                            + " hold the first violation).")
+    private @Nullable Long fromNanos;
+
+    @Option(
             names = "--trace",
             paramLabel = "FORMAT",
             description = "Write a time line for another program, too: ${COMPLETION-CANDIDATES} (ui.perfetto.dev).")
@@ -77,25 +86,28 @@ public final class ViewCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        boolean perfetto = trace == Trace.PERFETTO;
+        Showing showing = new Showing(terminal, fromNanos, trace == Trace.PERFETTO);
         if (replication != null && replication < 0) {
             throw new InvalidInputException("--replication counts from 0, but was " + replication);
         }
         Path counterexample = Files.isDirectory(run) ? run.resolve(CounterexampleFile.NAME) : run;
         if (Files.isRegularFile(counterexample) && counterexample.toString().endsWith(".txt")) {
             refuseChoice("a counterexample");
+            if (fromNanos != null) {
+                throw new InvalidInputException("a counterexample is shown whole; leave out --from");
+            }
             CheckCommand.Told told = CheckCommand.told(terminal, counterexample);
             new ViewFile(counterexample.toAbsolutePath().resolveSibling(""), "counterexample")
-                    .write(CounterexampleView.of(told.run(), told.protocol().toString()), terminal, perfetto);
+                    .write(CounterexampleView.of(told.run(), told.protocol().toString()), showing);
         } else if (Files.isRegularFile(run)) {
-            ScenarioView.of(run, variant, replicationOr(0)).write(out, terminal, perfetto);
+            ScenarioView.of(run, variant, replicationOr(0)).write(out, showing);
         } else if (LiveView.isOfNodes(run)) {
             refuseChoice("what live nodes have recorded");
             Recording recording =
-                    LiveView.of(LiveView.nodes(run), NodeIdentityOptions.firstLine(passphraseFile), terminal);
-            new ViewFile(run, "recording").write(recording, terminal, perfetto);
+                    LiveView.of(LiveView.nodes(run), NodeIdentityOptions.firstLine(passphraseFile), showing);
+            new ViewFile(run, "recording").write(recording, showing);
         } else {
-            run(perfetto);
+            run(showing);
         }
         return CliExit.HELD.code();
     }
@@ -112,7 +124,7 @@ public final class ViewCommand implements Callable<Integer> {
     }
 
     /** A run that was cut off has no traces; its scenario is enough to see what happens in it. */
-    private void run(boolean perfetto) throws Exception {
+    private void run(Showing showing) throws Exception {
         Path scenario = run.resolve("scenario.resolved.yaml");
         if (Files.exists(scenario) && Files.notExists(run.resolve(TraceFile.NAME)) && !SuiteLoader.isSuite(scenario)) {
             terminal.err()
@@ -120,9 +132,9 @@ public final class ViewCommand implements Callable<Integer> {
                             + (RunDirectory.isSummary(run)
                                     ? " sums up a sweep; its scenario is run as it is written, at none of the points"
                                     : " is not whole; its scenario is run again from the beginning"));
-            ScenarioView.of(scenario, variant, replicationOr(0)).write(out, terminal, perfetto);
+            ScenarioView.of(scenario, variant, replicationOr(0)).write(out, showing);
         } else {
-            new RunView(run, variant, replicationOr(-1)).write(terminal, perfetto);
+            new RunView(run, variant, replicationOr(-1)).write(showing);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.omerta.reports.view.PerfettoTrace;
 import io.omerta.reports.view.Recording;
 import io.omerta.reports.view.ViewPage;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.sim.kernel.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,26 +17,36 @@ import java.nio.file.Path;
  * @param name of what it shows, for the names of files
  */
 record ViewFile(Path directory, String name) {
-    /** @param perfetto whether a trace for other programs is written beside it */
-    void write(Recording recording, Terminal terminal, boolean perfetto) {
+    void write(Recording recording, Showing showing) {
+        Terminal terminal = showing.terminal();
+        if (recording.fromNanos() > recording.lastNanos()) {
+            throw new InvalidInputException("nothing happens from " + VirtualTime.format(recording.fromNanos())
+                    + " on; give --from a time up to " + seconds(recording.lastNanos()) + " s");
+        }
+        if (recording.leftOut() > 0) {
+            String note = "the page holds the seconds " + seconds(recording.fromNanos()) + " to "
+                    + seconds(recording.endNanos()) + " of " + seconds(recording.lastNanos())
+                    + "; \"omerta view --from TIME\" shows another part";
+            recording.warn(note);
+            terminal.err().println(note);
+        }
         Path page = directory.resolve("view-" + name + ".html");
         Path trace = directory.resolve("view-" + name + ".perfetto.json.gz");
         try {
             Files.writeString(page, ViewPage.html(recording));
-            if (perfetto) {
+            if (showing.perfetto()) {
                 PerfettoTrace.write(recording, Files.newOutputStream(trace));
             }
         } catch (IOException e) {
             throw new InvalidInputException("cannot write into " + directory + ": " + e.getMessage(), e);
         }
-        if (recording.leftOut() > 0) {
-            terminal.err()
-                    .println(recording.leftOut() + " events had no room: the page holds the first "
-                            + Recording.EVENTS_MAX + " messages and steps each");
-        }
         terminal.out().println("view    " + page);
-        if (perfetto) {
+        if (showing.perfetto()) {
             terminal.out().println("trace   " + trace);
         }
+    }
+
+    private static long seconds(long nanos) {
+        return nanos / VirtualTime.SECOND;
     }
 }

@@ -93,6 +93,58 @@ class ViewCommandTest {
     }
 
     @Test
+    void aViolationThatComesLateIsShownWithWhatLedToIt() throws IOException {
+        SmallProtocol.write(
+                folder,
+                "wordy.omt",
+                SmallProtocol.CLEAN
+                        .replace("[Host] (", "[Host] (\n    at timestamp")
+                        .replace("SEND(host, HELLO)", "SEND(host, HELLO { at NOW(), word word })")
+                        .replace("h.state != Host.HEARD or h.heard != null", "h.state != Host.DEAF"));
+        Path scenario = SmallScenario.write(
+                folder,
+                "wordy.yaml",
+                """
+                schema_version: 1
+                network: {preset: omerta, nodes: 20, loss: off}
+                workload:
+                  type: protocol
+                  file: wordy.omt
+                  calls: ['Caller.greet(Host, "%s")']
+                  sessions: 14000
+                  interval: 100 ms
+                duration: 1 h
+                faults: [{type: loss, at: 1350 s, duration: 5 s, nodes: all, probability: 0.9}]
+                """
+                        .formatted("a".repeat(2_000)));
+
+        assertEquals(0, omerta("view", scenario.toString(), "--out", folder.toString()), transcript.err());
+
+        JsonNode shown = head(folder.resolve("wordy/view-0.html"));
+        assertEquals(1_355e6, shown.at("/marks/1/from").asLong(), 1e6, shown.get("marks")::toString);
+        JsonNode contents = shown.get("contents");
+        assertTrue(contents.get(0).isNull(), "the first words have made room");
+        assertTrue(contents.size() > 13_500, "words of " + contents.size() + " messages");
+    }
+
+    @Test
+    void aPageBeginsWhereItIsAskedTo() throws IOException {
+        String scenario =
+                SmallScenario.write(folder, "found.yaml", SmallScenario.GOSSIP).toString();
+
+        assertEquals(0, omerta("view", scenario, "--from", "0.1min", "--out", folder.toString()), transcript.err());
+        assertEquals(
+                6_000_000,
+                head(folder.resolve("small/view-0.html")).get("begin").asLong());
+        assertTrue(transcript.err().contains("the page holds the seconds 6 to "), transcript.err());
+
+        assertEquals(3, omerta("view", scenario, "--from", "1h", "--out", folder.toString()));
+        assertTrue(transcript.err().contains("nothing happens from 3600 s on"), transcript.err());
+        assertEquals(3, omerta("view", scenario, "--from", "5 kB"));
+        assertTrue(transcript.err().contains("is not a time in a run"), transcript.err());
+    }
+
+    @Test
     void whatIsNotThereIsNotReplacedByTheFirstThatIs() {
         String scenario =
                 SmallScenario.write(folder, "found.yaml", SmallScenario.GOSSIP).toString();

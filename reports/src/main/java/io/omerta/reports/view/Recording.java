@@ -4,19 +4,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What happened in one replication: messages, steps of machines, and times worth looking at. Mutable, filled in the order of
- * events, and bounded: what comes after it is full is counted. Times are nanoseconds from the start of the run, up to 2^51.
+ * events, and bounded: it holds one stretch of time, which ends when there is no room for a message or a step. Times are nanoseconds from the start of the run, up to 2^51.
  */
 public final class Recording {
     /** Messages and steps, each. A page of so many still opens and plays. */
     public static final int EVENTS_MAX = 1_000_000;
 
-    /** Characters of message contents; later messages have none. */
-    private static final int CONTENT_MAX = 24_000_000;
-
-    private static final int CONTENT_OF_ONE_MAX = 2_000;
     private static final long NANOS_PER_MICRO = 1_000;
     private static final int LOW_BITS = 20;
     private static final int LOW_MASK = (1 << LOW_BITS) - 1;
@@ -50,10 +47,19 @@ public final class Recording {
     private final Stage stage;
     private final List<Mark> marks = new ArrayList<>();
     private final Map<String, Integer> texts = new LinkedHashMap<>();
-    private final List<String> contents = new ArrayList<>();
-    private int contentSize;
-    private long leftOut;
+    private final Stretch stretch;
+    private final Contents contents = new Contents();
+    private final Milestones allMessages = new Milestones();
+    private final Milestones allSteps = new Milestones();
     private long endNanos;
+
+    /** Of the last message or step, kept or not. */
+    private long lastNanos;
+
+    /** When something first had no room, be it only what a message said. */
+    private long shortFromNanos = Long.MAX_VALUE;
+
+    private boolean isCutOff;
 
     // Messages in the order in which they arrived or were dropped. Times in microseconds, as two halves.
     private final IntColumn sentHigh = new IntColumn();
@@ -87,7 +93,55 @@ public final class Recording {
     private String warning = "";
 
     public Recording(Stage stage) {
+        this(stage, Stretch.from(0));
+    }
+
+    public Recording(Stage stage, Stretch stretch) {
         this.stage = stage;
+        this.stretch = stretch;
+    }
+
+    /** Whether a message or step of that time would be kept: texts need be made for no other. */
+    public boolean keeps(long nanos) {
+        return nanos >= stretch.fromNanos() && messages() < EVENTS_MAX && steps() < EVENTS_MAX;
+    }
+
+    /** Whether what one more message says would be kept. */
+    public boolean keepsContents() {
+        return !contents.isFull();
+    }
+
+    /** Counts a step that is not {@link #keeps kept}. */
+    public void leaveStepOut(long nanos) {
+        admit(allSteps, nanos);
+    }
+
+    private boolean admit(Milestones ofItsKind, long nanos) {
+        ofItsKind.count(nanos);
+        lastNanos = Math.max(lastNanos, nanos);
+        boolean isKept = keeps(nanos);
+        if (isKept) {
+            endNanos = lastNanos;
+        }
+        isCutOff |= !isKept && nanos >= stretch.fromNanos();
+        if (nanos <= stretch.focusNanos()) {
+            contents.makeRoom();
+        }
+        if (isCutOff || contents.isFull()) {
+            shortFromNanos = Math.min(shortFromNanos, nanos);
+        }
+        return isKept;
+    }
+
+    /** Whether all that happens up to a time has had room. */
+    public boolean reaches(long nanos) {
+        return nanos < shortFromNanos;
+    }
+
+    /** The stretch by which another recording of the same run holds a time, and three quarters of its room before it. */
+    public Stretch around(long nanos) {
+        int before = EVENTS_MAX / 4 * 3;
+        return new Stretch(Math.max(allMessages.before(nanos, before), allSteps.before(nanos, before)), nanos);
     }
 
     /**
@@ -96,8 +150,7 @@ public final class Recording {
      * @param reason why it was dropped, or "" if it arrived
      */
     public void message(long sentNanos, long endNanos, int from, int to, String kind, int sizeBytes, String reason) {
-        if (this.from.size() == EVENTS_MAX) {
-            leftOut++;
+        if (!admit(allMessages, endNanos)) {
             return;
         }
         time(sentNanos, sentHigh, sentLow);
@@ -107,7 +160,6 @@ public final class Recording {
         this.kind.add(text(kind));
         size.add(sizeBytes);
         dropped.add(reason.isEmpty() ? -1 : text(reason));
-        this.endNanos = Math.max(this.endNanos, endNanos);
     }
 
     /**
@@ -120,7 +172,7 @@ public final class Recording {
      * @param content what the message said, or ""
      * @param state in which the machine is then
      * @param what transitions that it took and whatever else came of it, a line each
-     * @return number of the step for {@link #sent}; -1 if there is no room for more
+     * @return number of the step for {@link #sent}; -1 if it is not kept
      */
     public int step(
             long timeNanos,
@@ -132,8 +184,7 @@ public final class Recording {
             String content,
             String state,
             String what) {
-        if (stepNode.size() == EVENTS_MAX) {
-            leftOut++;
+        if (!admit(allSteps, timeNanos)) {
             return -1;
         }
         time(timeNanos, stepHigh, stepLow);
@@ -142,10 +193,9 @@ public final class Recording {
         this.machine.add(text(machine));
         this.cause.add(text(cause));
         this.sender.add(sender);
-        received.add(content(content));
+        received.add(contents.add(content));
         this.state.add(text(state));
         this.what.add(text(what));
-        endNanos = Math.max(endNanos, timeNanos);
         return stepNode.size() - 1;
     }
 
@@ -155,13 +205,13 @@ public final class Recording {
             sendStep.add(step);
             sendTo.add(to);
             sendName.add(text(name));
-            sendContent.add(content(content));
+            sendContent.add(contents.add(content));
         }
     }
 
     /** @param sentence what a reader has to know before all else */
     public void warn(String sentence) {
-        warning = sentence;
+        warning = warning.isEmpty() ? sentence : warning + "\n" + sentence;
     }
 
     /** "" if there is none. */
@@ -181,17 +231,6 @@ public final class Recording {
 
     private int text(String text) {
         return texts.computeIfAbsent(text, any -> texts.size());
-    }
-
-    private int content(String content) {
-        if (content.isEmpty() || contentSize > CONTENT_MAX) {
-            return -1;
-        }
-        String shown =
-                content.length() <= CONTENT_OF_ONE_MAX ? content : content.substring(0, CONTENT_OF_ONE_MAX) + " ...";
-        contentSize += shown.length();
-        contents.add(shown);
-        return contents.size() - 1;
     }
 
     Stage stage() {
@@ -246,17 +285,32 @@ public final class Recording {
         return List.copyOf(texts.keySet());
     }
 
-    List<String> contents() {
-        return contents;
+    List<@Nullable String> contents() {
+        return contents.texts();
     }
 
-    /** Messages and steps for which there was no room. */
+    /** Messages and steps before and after the stretch that it holds. */
     public long leftOut() {
-        return leftOut;
+        return allMessages.events() + allSteps.events() - messages() - steps();
     }
 
-    long endNanos() {
+    /** Whether the run goes on after {@link #endNanos}. */
+    boolean isCutOff() {
+        return isCutOff;
+    }
+
+    public long fromNanos() {
+        return stretch.fromNanos();
+    }
+
+    /** Of the last message or step that it holds. */
+    public long endNanos() {
         return endNanos;
+    }
+
+    /** Of the last message or step of the run. */
+    public long lastNanos() {
+        return lastNanos;
     }
 
     /** Every column by its name in the page. */

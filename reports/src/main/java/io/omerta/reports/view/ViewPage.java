@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A recording as one file that needs no other. Names and texts are JSON, columns of numbers follow them in binary; all of it
@@ -69,8 +70,9 @@ public final class ViewPage {
         Recording.Stage stage = recording.stage();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.writeStartObject();
+            json.writeNumberField("begin", recording.fromNanos() / 1_000);
             json.writeNumberField("end", recording.endNanos() / 1_000);
-            json.writeNumberField("leftOut", recording.leftOut());
+            json.writeBooleanField("cutOff", recording.isCutOff());
             strings(json, "regions", stage.regions());
             strings(json, "regionKeys", stage.regionKeys());
             strings(json, "nodes", stage.nodes());
@@ -85,7 +87,8 @@ public final class ViewPage {
                 json.writeStringField("kind", mark.kind());
                 json.writeStringField("text", mark.text());
                 json.writeNumberField("from", mark.fromNanos() / 1_000);
-                json.writeNumberField("until", Math.min(mark.untilNanos(), recording.endNanos()) / 1_000);
+                long untilNanos = Math.max(mark.fromNanos(), Math.min(mark.untilNanos(), recording.lastNanos()));
+                json.writeNumberField("until", untilNanos / 1_000);
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -99,7 +102,8 @@ public final class ViewPage {
         return bytes.toByteArray();
     }
 
-    private static void strings(JsonGenerator json, String name, List<String> values) throws IOException {
+    private static void strings(JsonGenerator json, String name, List<? extends @Nullable String> values)
+            throws IOException {
         json.writeArrayFieldStart(name);
         for (String value : values) {
             json.writeString(value);

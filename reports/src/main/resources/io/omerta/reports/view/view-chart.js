@@ -17,7 +17,7 @@ var sequence = {
   /**
    * @param {*} box to draw into
    * @param {*} data the recording
-   * @param {*} of the steps of the session; for each step the message that caused it, what it sent, and what became of that
+   * @param {*} of the steps of the session, and the one that must be drawn; for each step the message that caused it, what it sent, and what became of that
    * @return {string} what is drawn, for people
    */
   draw(box, data, of) {
@@ -27,7 +27,8 @@ var sequence = {
     const line = new Map();
     const key = (i) => s.node[i] + " " + s.machine[i];
     of.steps.forEach((i) => line.has(key(i)) || line.set(key(i), lines.push(i) - 1));
-    const shown = of.steps.slice(0, sequence.STEPS_MAX);
+    const before = Math.max(0, Math.min(of.steps.indexOf(of.focus) - (sequence.STEPS_MAX * 3) / 4, of.steps.length - sequence.STEPS_MAX));
+    const shown = of.steps.slice(before, before + sequence.STEPS_MAX);
     const height = 60 + shown.length * sequence.ROW;
     const picture = svg("svg", { width: sequence.LEFT + (lines.length + 1) * sequence.WIDE, height, role: "group" });
     const head = svg("marker", { id: "head", viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 7, markerHeight: 7, orient: "auto" });
@@ -59,7 +60,7 @@ var sequence = {
       }
       // What never reached a machine ends on its way.
       (of.sends.get(i) || [])
-        .filter((each) => !of.received.has(each) && data.sends.to[each] !== s.node[i] && columnOf(data.sends.to[each]) >= 0)
+        .filter((each) => !of.received.has(each) && !of.mayComeLater(i) && data.sends.to[each] !== s.node[i] && columnOf(data.sends.to[each]) >= 0)
         .forEach((each) => {
           const right = column(columnOf(data.sends.to[each])) > x(i) ? 1 : -1;
           const end = x(i) + right * sequence.WIDE * 0.35;
@@ -81,7 +82,16 @@ var sequence = {
     });
     box.textContent = "";
     box.append(picture);
-    const left = of.steps.length - shown.length;
-    return of.steps.length + " steps of " + lines.length + " machines" + (left > 0 ? ", the first " + sequence.STEPS_MAX + " shown" : "");
+    const after = of.steps.length - before - shown.length;
+    const turn = (text, step) => {
+      const button = document.createElement("button");
+      button.type = "button";
+      button.textContent = text;
+      button.addEventListener("click", () => of.act(step));
+      return button;
+    };
+    if (before > 0) box.prepend(turn(before + " earlier steps", of.steps[before - 1]));
+    if (after > 0) box.append(turn(after + " later steps", of.steps[before + shown.length]));
+    return of.steps.length + " steps of " + lines.length + " machines" + (before + after > 0 ? ", " + (before + 1) + " to " + (before + shown.length) + " shown" : "");
   },
 };

@@ -42,8 +42,9 @@ var recording = {
     const sorted = took.slice().sort();
     const longest = count === 0 ? 0 : sorted[count - 1];
     return {
-      end: Math.max(1, data["end"]),
-      leftOut: data["leftOut"],
+      begin: data["begin"],
+      end: Math.max(data["begin"] + 1, data["end"]),
+      cutOff: data["cutOff"],
       regions: data["regions"],
       regionKeys: data["regionKeys"],
       regionOf: data["regionOf"],

@@ -9,7 +9,8 @@ recording.open().then((data) => {
   if (!layout.known && data.nodes.length <= 12) canvas.classList.add("few");
   const starts = new Float64Array(m.count);
   for (let i = 0; i < m.count; i++) starts[i] = m.sent[m.bySent[i]];
-  let now = 0;
+  const length = data.end - data.begin;
+  let now = data.begin;
   let playing = false;
   let chosen = -1;
 
@@ -25,13 +26,14 @@ recording.open().then((data) => {
   // ---- time
 
   const histogram = new Uint32Array(600);
-  starts.forEach((at) => histogram[Math.min(599, Math.floor((600 * at) / data.end))]++);
-  for (let i = 0; i < s.count; i++) histogram[Math.min(599, Math.floor((600 * s.at[i]) / data.end))]++;
+  const count = (at) => histogram[Math.max(0, Math.min(599, Math.floor((600 * (at - data.begin)) / length)))]++;
+  starts.forEach(count);
+  s.at.forEach(count);
   const busiest = Math.max(1, ...histogram);
 
   function drawTimeline() {
     const { pen, width, height } = map.fit(timeline);
-    const x = (at) => (at / data.end) * width;
+    const x = (at) => ((at - data.begin) / length) * width;
     data.marks.forEach((mark) => {
       pen.fillStyle = mark.kind === "fault" ? map.colour("--fault") : map.colour("--bad");
       pen.fillRect(x(mark.from), 0, Math.max(2, x(mark.until) - x(mark.from)), height - 14);
@@ -43,7 +45,7 @@ recording.open().then((data) => {
     });
     pen.fillStyle = map.colour("--soft");
     pen.font = "11px system-ui";
-    pen.fillText(recording.time(0), 0, height - 2);
+    pen.fillText(recording.time(data.begin), 0, height - 2);
     const last = recording.time(data.end);
     pen.fillText(last, width - pen.measureText(last).width, height - 2);
     pen.fillStyle = map.colour("--ink");
@@ -58,7 +60,7 @@ recording.open().then((data) => {
   }
 
   function go(at) {
-    now = Math.max(0, Math.min(data.end, at));
+    now = Math.max(data.begin, Math.min(data.end, at));
     show();
   }
 
@@ -88,13 +90,13 @@ recording.open().then((data) => {
     find("play").textContent = playing ? "❚❚ pause" : "▶ play";
     find("play").setAttribute("aria-pressed", String(playing));
     if (playing) {
-      if (now >= data.end) now = 0;
+      if (now >= data.end) now = data.begin;
       before = performance.now();
       requestAnimationFrame(frame);
     }
   }
   find("play").addEventListener("click", () => play(!playing));
-  const seek = (event) => go((event.offsetX / timeline.clientWidth) * data.end);
+  const seek = (event) => go(data.begin + (event.offsetX / timeline.clientWidth) * length);
   timeline.addEventListener("pointerdown", (event) => {
     timeline.setPointerCapture(event.pointerId);
     seek(event);
@@ -102,8 +104,8 @@ recording.open().then((data) => {
   timeline.addEventListener("pointermove", (event) => event.buttons && seek(event));
   timeline.addEventListener("keydown", (event) => {
     const far = event.shiftKey ? 20 : 1;
-    if (event.key === "ArrowRight") go(now + (data.end / 400) * far);
-    if (event.key === "ArrowLeft") go(now - (data.end / 400) * far);
+    if (event.key === "ArrowRight") go(now + (length / 400) * far);
+    if (event.key === "ArrowLeft") go(now - (length / 400) * far);
     if (event.key === " ") play(!playing);
   });
 
@@ -260,6 +262,9 @@ recording.open().then((data) => {
     });
   });
 
+  /** Whether what a step sent may be read after the end of the page. */
+  const mayComeLater = (i) => data.cutOff && s.at[i] + m.longest >= data.end;
+
   /** Transitions that wait, with the parts of their guards; those that are not true stand out. */
   function why(lines) {
     const box = element("pre");
@@ -278,7 +283,9 @@ recording.open().then((data) => {
     const did = guards < 0 ? lines : lines.slice(0, guards);
     if (did.join("")) parts.push(element("h2", "What it did"), element("pre", did.join("\n")));
     if (guards >= 0) parts.push(element("h2", "Why it goes no further"), why(lines.slice(guards)));
-    if (s.received[i] >= 0) parts.push(element("h2", "What the message said"), element("pre", data.contents[s.received[i]]));
+    const said = data.contents[s.received[i]];
+    const unkept = () => element("p", "The page had no room for it; omerta view --from " + Math.floor(s.at[i] / 1e6) + "s shows it.", "soft");
+    if (said || s.sender[i] >= 0) parts.push(element("h2", "What the message said"), said ? element("pre", said) : unkept());
     if (source >= 0) parts.push(element("h2", "Caused by"), listing([link(recording.time(s.at[source]) + " " + told(source), () => step(source))]));
     const out = sends.get(i) || [];
     if (out.length > 0)
@@ -288,7 +295,7 @@ recording.open().then((data) => {
           out.map((send) => {
             const to = received.get(send);
             const text = data.texts[data.sends.name[send]] + " to " + data.nodes[data.sends.to[send]];
-            return to === undefined ? element("li", text + ": not read by a machine") : link(text, () => step(to));
+            return to === undefined ? element("li", text + (mayComeLater(i) ? ": not read before the page ends" : ": not read by a machine")) : link(text, () => step(to));
           })
         )
       );
@@ -299,7 +306,8 @@ recording.open().then((data) => {
   /** Draws the session of a violation: the one that it names, or else that of the step at its time. Whether there is one. */
   function blame(mark) {
     const rounding = 500; // Its time may be given in milliseconds.
-    const named = Array.from(sessions.keys()).find((session) => mark.text.includes("hash:" + data.texts[session]));
+    if (data.cutOff && mark.from - rounding > data.end) return false;
+    const named = Array.from(sessions.keys()).filter((session) => mark.text.includes("hash:" + data.texts[session])).pop(); // Later names are longer.
     const steps = named === undefined ? Array.from(s.at.keys()) : sessions.get(named);
     const last = steps.filter((i) => s.at[i] <= mark.from + rounding).pop();
     if (last === undefined || (named === undefined && s.at[last] < mark.from - rounding)) return false;
@@ -312,12 +320,13 @@ recording.open().then((data) => {
   function select(session, focus) {
     const steps = sessions.get(session) || [];
     find("sessions").value = String(session);
-    if (drawn !== session) {
+    const focused = () => find("chart").querySelector('[data-step="' + focus + '"]');
+    if (drawn !== session || !focused()) {
       drawn = session;
-      find("summary").textContent = sequence.draw(find("chart"), data, { steps, origin, sends, received, told, act: step });
+      find("summary").textContent = sequence.draw(find("chart"), data, { steps, focus, origin, sends, received, mayComeLater, told, act: step });
     }
     find("chart").querySelectorAll(".chosen").forEach((old) => old.classList.remove("chosen"));
-    const group = find("chart").querySelector('[data-step="' + focus + '"]');
+    const group = focused();
     if (group) {
       group.classList.add("chosen");
       const box = find("chart");
@@ -356,9 +365,9 @@ recording.open().then((data) => {
   new ResizeObserver(show).observe(canvas);
   window.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", show);
   const bad = data.marks.filter((mark) => mark.kind === "violation").sort((a, b) => a.from - b.from)[0];
-  go(bad ? bad.from : starts.length > 0 ? starts[0] : 0);
+  go(bad ? bad.from : starts.length > 0 ? starts[0] : data.begin);
   panel(bad ? bad.text : "Click a node, a message or a step", [
-    element("p", m.count.toLocaleString("en") + " messages, " + s.count.toLocaleString("en") + " steps of machines, " + data.nodes.length.toLocaleString("en") + " nodes." + (data.leftOut > 0 ? " " + data.leftOut.toLocaleString("en") + " more had no room." : "")),
+    element("p", m.count.toLocaleString("en") + " messages, " + s.count.toLocaleString("en") + " steps of machines, " + data.nodes.length.toLocaleString("en") + " nodes."),
     element("p", "Each leads to what caused it and to what came of it.", "soft"),
   ]);
   if (sessions.size > 0 && !(bad && blame(bad))) select(sessions.keys().next().value, -1);

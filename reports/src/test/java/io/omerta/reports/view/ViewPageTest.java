@@ -8,7 +8,6 @@ import io.omerta.reports.Browser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,14 +139,50 @@ final class ViewPageTest {
     }
 
     @Test
-    void moreThanThereIsRoomForIsCountedAndLeftOut() {
-        Recording recording = recording("much");
-        for (int i = 0; i < Recording.EVENTS_MAX; i++) {
-            recording.message(i * 1_000L, i * 1_000L, 0, 1, "more", 1, "");
+    void aLongSessionIsDrawnAroundItsViolationAndLeadsToItsOtherSteps(@TempDir Path folder) throws Exception {
+        Recording recording = recording("long");
+        for (int i = 100; i < 2_098; i++) {
+            recording.step(i * MILLI, 1, "5e55", "00 Seller", "TICK", 0, "", "IDLE", "");
         }
-        assertEquals(3, recording.leftOut());
-        Map<String, IntColumn> columns = recording.columns();
-        assertEquals(Recording.EVENTS_MAX, columns.get("from").size());
+        recording.mark(new Recording.Mark("violation", "Not so: hash:5e55", 1_098 * MILLI, 1_098 * MILLI));
+
+        String seen = after(
+                ViewPage.html(recording),
+                "const summary = () => say(document.getElementById('summary').textContent);"
+                        + "summary(); say(document.querySelector('#chart .chosen text').textContent);"
+                        + "document.querySelector('#chart button').click(); summary();"
+                        + "say(document.querySelector('#detail p.soft').textContent);",
+                folder);
+
+        assertEquals(
+                List.of(
+                        "2000 steps of 2 machines, 551 to 1150 shown",
+                        "00:00:01.098",
+                        "2000 steps of 2 machines, 100 to 699 shown",
+                        "The page had no room for it; omerta view --from 0s shows it."),
+                Browser.said(seen));
+    }
+
+    @Test
+    void whatIsOnItsWayWhenAPageIsFullIsNotCalledLost(@TempDir Path folder) throws Exception {
+        Recording recording = new Recording(recording("full").stage(), Stretch.from(1_000 * MILLI));
+        recording.step(1_000 * MILLI, 1, "5e55", "00 Seller", "start", -1, "", "IDLE", "");
+        for (int at : new int[] {1_100, 1_995}) {
+            recording.sent(
+                    recording.step(at * MILLI, 0, "5e55", "00 Buyer", "timeout", -1, "", "ASKING", ""), 1, "ASK", "");
+        }
+        for (int i = 0; i <= Recording.EVENTS_MAX; i++) {
+            recording.message(1_980 * MILLI, 2_000 * MILLI, 0, 1, "more", 1, "");
+        }
+
+        String seen = after(
+                ViewPage.html(recording),
+                "document.querySelectorAll('#chart .cross').forEach(cross => say('lost ' + cross.parentNode.querySelector('text').textContent));"
+                        + "document.getElementById('timeline').dispatchEvent(new KeyboardEvent('keydown', {key: 'ArrowLeft', shiftKey: true}));"
+                        + "say(document.getElementById('now').textContent);",
+                folder);
+
+        assertEquals(List.of("lost 00:00:01.100", "00:00:01.930"), Browser.said(seen));
     }
 
     @Test

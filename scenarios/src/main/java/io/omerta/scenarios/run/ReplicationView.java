@@ -2,6 +2,7 @@ package io.omerta.scenarios.run;
 
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.reports.view.Recording;
+import io.omerta.reports.view.Stretch;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
@@ -15,6 +16,7 @@ import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -26,18 +28,38 @@ public final class ReplicationView {
     /** How checks say when a property was first violated. */
     private static final Pattern FIRST = Pattern.compile("first at (\\d+\\.\\d+) s: (.*)", Pattern.DOTALL);
 
-    /** @param trace SHA-256 of what happened */
-    public record Seen(Recording recording, String trace) {}
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /**
+     * @param trace SHA-256 of what happened
+     * @param violatedNanos the earliest time that a violation names; {@link Long#MAX_VALUE} if none does
+     */
+    public record Seen(Recording recording, String trace, long violatedNanos) {}
 
     private ReplicationView() {}
 
     /**
+     * Records from the beginning; if the first violation comes too late for that, the replication is run once more for the time
+     * around it.
+     *
      * @param scenario without variants
      * @param seed of the replication
      * @param subtitle says which replication of which run it is
+     * @param progress is told now and then how many events have been executed
      * @throws InvalidInputException if the scenario has no network
      */
-    public static Seen record(Scenario scenario, long seed, String subtitle) throws Exception {
+    public static Seen record(Scenario scenario, long seed, String subtitle, LongConsumer progress) throws Exception {
+        Seen first = record(scenario, seed, subtitle, Stretch.from(0), progress);
+        long violated = first.violatedNanos();
+        if (violated == NEVER || first.recording().reaches(violated)) {
+            return first;
+        }
+        return record(scenario, seed, subtitle, first.recording().around(violated), progress);
+    }
+
+    /** Like the other one, for a stretch of the caller's. */
+    public static Seen record(Scenario scenario, long seed, String subtitle, Stretch stretch, LongConsumer progress)
+            throws Exception {
         Scenario drawn = scenario.of(seed);
         if (!(drawn.subject() instanceof Subject.Mesh mesh)) {
             throw new InvalidInputException("there is nothing to look at: " + scenario.name()
@@ -49,15 +71,17 @@ public final class ReplicationView {
         Network network = watched.network();
         NodeIds ids = new NodeIds(mesh.network().nodes());
         List<Region> regions = network.population().preset().regions();
-        Recording recording = new Recording(new Recording.Stage(
-                scenario.title(),
-                subtitle,
-                regions.stream().map(Region::name).toList(),
-                regions.stream().map(Region::key).toList(),
-                IntStream.range(0, network.nodes())
-                        .map(network.population()::regionOf)
-                        .toArray(),
-                IntStream.range(0, network.nodes()).mapToObj(ids::text).toList()));
+        Recording recording = new Recording(
+                new Recording.Stage(
+                        scenario.title(),
+                        subtitle,
+                        regions.stream().map(Region::name).toList(),
+                        regions.stream().map(Region::key).toList(),
+                        IntStream.range(0, network.nodes())
+                                .map(network.population()::regionOf)
+                                .toArray(),
+                        IntStream.range(0, network.nodes()).mapToObj(ids::text).toList()),
+                stretch);
         mesh.faults()
                 .forEach(fault -> recording.mark(new Recording.Mark(
                         "fault",
@@ -71,11 +95,15 @@ public final class ReplicationView {
         if (watched.workload() instanceof WatchedSessions own) {
             own.listen(new SeenSteps(own.transactions(), peers(own), recording));
         }
+        model.kernel().trace().atMarks(progress);
         model.run();
-        watched.checks().stream()
-                .filter(check -> !check.held())
-                .forEach(check -> violation(check, model.kernel().now(), recording));
-        return new Seen(recording, model.kernel().trace().sha256());
+        long violated = NEVER;
+        for (ReplicationFindings.Check check : watched.checks()) {
+            if (!check.held()) {
+                violated = Math.min(violated, mark(check, model.kernel().now(), recording));
+            }
+        }
+        return new Seen(recording, model.kernel().trace().sha256(), violated);
     }
 
     private static SeenSteps.Peers peers(WatchedSessions sessions) {
@@ -116,11 +144,14 @@ public final class ReplicationView {
         };
     }
 
-    private static void violation(ReplicationFindings.Check check, long endNanos, Recording recording) {
+    /** Marks a violation, at the end if it names no time; gives the time that it names, or {@link #NEVER}. */
+    private static long mark(ReplicationFindings.Check check, long endNanos, Recording recording) {
         Matcher first = FIRST.matcher(check.measured());
         boolean timed = first.find();
         long at = timed ? Math.round(Double.parseDouble(first.group(1)) * 1e9) : endNanos;
         String text = "Not so: " + check.statement() + ". " + (timed ? first.group(2) : check.measured());
         recording.mark(new Recording.Mark("violation", text, at, at));
+        // Checks round to milliseconds.
+        return timed ? at + VirtualTime.MILLISECOND : NEVER;
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -85,15 +86,16 @@ public final class RunComparison {
     /**
      * Compares replication by replication.
      *
+     * @param progress is told now and then how many events of a replication have been run again
      * @return the first difference, or null if every trace that both have is the same
      */
-    public static @Nullable Divergence compare(Side one, Side two) {
+    public static @Nullable Divergence compare(Side one, Side two, LongConsumer progress) {
         Map<List<Object>, ReplicationRecord> others = new HashMap<>();
         two.traces().forEach(replication -> others.put(place(replication), replication));
         for (ReplicationRecord mine : one.traces()) {
             ReplicationRecord theirs = others.get(place(mine));
             if (theirs != null && !mine.trace().sha256().equals(theirs.trace().sha256())) {
-                return locate(one, mine, two, theirs);
+                return locate(new Rerun(one, mine, progress), new Rerun(two, theirs, progress));
             }
         }
         return null;
@@ -109,9 +111,9 @@ public final class RunComparison {
         return List.of(replication.variant(), replication.trace().index());
     }
 
-    private static Divergence locate(Side one, ReplicationRecord mine, Side two, ReplicationRecord theirs) {
-        Rerun first = new Rerun(one, mine);
-        Rerun second = new Rerun(two, theirs);
+    private static Divergence locate(Rerun first, Rerun second) {
+        ReplicationRecord mine = first.replication();
+        ReplicationRecord theirs = second.replication();
         long stretch = 2 * Math.max(mine.marks().interval(), theirs.marks().interval());
         Divergence exact = within(first, second, mine.marks().commonPrefix(theirs.marks()), stretch, null);
         long alike = exact.isOfNumbers() ? alike(first, second) : -1;
@@ -153,7 +155,7 @@ public final class RunComparison {
         }
     }
 
-    private record Rerun(Side side, ReplicationRecord replication) {
+    private record Rerun(Side side, ReplicationRecord replication, LongConsumer progress) {
         /** Of the events without their numbers. */
         long[] digests(long most) {
             List<Long> digests = new ArrayList<>();
@@ -185,7 +187,7 @@ public final class RunComparison {
                     1,
                     1,
                     new ScenarioReplication(side.scenarios().of(replication.variant()), watch),
-                    (completed, total, done) -> {},
+                    (completed, total, done) -> progress.accept(done),
                     enough);
         }
     }

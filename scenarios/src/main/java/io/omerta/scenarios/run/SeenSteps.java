@@ -11,6 +11,7 @@ import io.omerta.protocol.machine.Reasons;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
 import io.omerta.reports.view.Recording;
 import io.omerta.sim.network.session.SessionListener;
 import java.util.ArrayList;
@@ -18,14 +19,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Notes every step of every machine: what it heard, which guards let it on or kept it back, what it sent. */
 public final class SeenSteps implements SessionListener {
-    private static final int NAME_LENGTH = 8;
-
     private final Peers peers;
     private final Recording recording;
     private final Map<String, Reasons> reasons = new TreeMap<>();
+    private final SessionNames names = new SessionNames();
+    private @Nullable Struct lastBody;
+    private String lastContent = "";
 
     /** Which node is which peer. */
     public interface Peers {
@@ -47,6 +50,10 @@ public final class SeenSteps implements SessionListener {
 
     @Override
     public void stepped(long timeNanos, int node, SessionKey session, MachineInput input, Outcome outcome) {
+        if (!recording.keeps(timeNanos)) {
+            recording.leaveStepOut(timeNanos);
+            return;
+        }
         MachineInput.Received message = input instanceof MachineInput.Received received ? received : null;
         Configuration after = outcome.next();
         List<String> told = told(outcome);
@@ -61,22 +68,29 @@ public final class SeenSteps implements SessionListener {
         int step = recording.step(
                 timeNanos,
                 node,
-                session.session().toString().replaceFirst("^hash:", "").substring(0, NAME_LENGTH),
+                names.of(session.session()),
                 session.transaction() + " " + session.role(),
                 cause(input, outcome),
                 message == null ? -1 : peers.node(message.sender()).orElse(-1),
-                message == null ? "" : message.body().toString(),
+                message == null ? "" : content(message.body()),
                 after.state().name(),
                 String.join("\n", told));
         for (MachineEffect effect : outcome.effects()) {
             if (effect instanceof MachineEffect.Send send) {
                 recording.sent(
-                        step,
-                        peers.node(send.to()).orElse(-1),
-                        send.message().name(),
-                        send.body().toString());
+                        step, peers.node(send.to()).orElse(-1), send.message().name(), content(send.body()));
             }
         }
+    }
+
+    /** The same body is often sent to several. */
+    @SuppressWarnings("ReferenceEquality")
+    private String content(Struct body) {
+        if (body != lastBody) {
+            lastBody = body;
+            lastContent = recording.keepsContents() ? body.toString() : "";
+        }
+        return lastContent;
     }
 
     private static String cause(MachineInput input, Outcome outcome) {

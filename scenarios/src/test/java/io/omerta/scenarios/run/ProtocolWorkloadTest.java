@@ -386,7 +386,8 @@ class ProtocolWorkloadTest {
         Scenario scenario = ScenarioLoader.loadText("shop.yaml", SCENARIO, folder, List.of("workload.sessions=1"));
 
         ByteArrayOutputStream trace = new ByteArrayOutputStream();
-        PerfettoTrace.write(ReplicationView.record(scenario, 1, "").recording(), trace);
+        PerfettoTrace.write(
+                ReplicationView.record(scenario, 1, "", events -> {}).recording(), trace);
         String seen = new String(
                 new GZIPInputStream(new ByteArrayInputStream(trace.toByteArray())).readAllBytes(),
                 StandardCharsets.UTF_8);
