@@ -41,9 +41,13 @@ var recording = {
     const took = time(c["tookHigh"], c["tookLow"]);
     const sorted = took.slice().sort();
     const longest = count === 0 ? 0 : sorted[count - 1];
+    const at = time(c["stepHigh"], c["stepLow"]);
+    const first = Math.min(data["end"], count > 0 ? sent[bySent[0]] : Infinity, at.length > 0 ? at[0] : Infinity, ...data["marks"].map((mark) => mark["from"]));
+    const begin = Math.max(data["begin"], first);
     return {
-      begin: data["begin"],
-      end: Math.max(data["begin"] + 1, data["end"]),
+      begin,
+      end: Math.max(begin + 1, data["end"]),
+      beginsLate: data["begin"] > 0,
       cutOff: data["cutOff"],
       regions: data["regions"],
       regionKeys: data["regionKeys"],
@@ -54,7 +58,7 @@ var recording = {
       texts: data["texts"],
       contents: data["contents"],
       messages: { count, sent, took, from: c["from"], to: c["to"], kind: c["kind"], size: c["size"], dropped: c["dropped"], bySent, arrivals, longest, median: sorted[count >> 1] || 1, late: sorted[Math.floor(count * 0.999)] || 0 },
-      steps: { count: c["stepNode"].length, at: time(c["stepHigh"], c["stepLow"]), node: c["stepNode"], session: c["session"], machine: c["machine"], cause: c["cause"], sender: c["sender"], received: c["received"], state: c["state"], what: c["what"] },
+      steps: { count: c["stepNode"].length, at, node: c["stepNode"], session: c["session"], machine: c["machine"], cause: c["cause"], sender: c["sender"], received: c["received"], state: c["state"], what: c["what"] },
       sends: { count: c["sendStep"].length, step: c["sendStep"], to: c["sendTo"], name: c["sendName"], content: c["sendContent"] },
     };
   },

@@ -159,6 +159,8 @@ recording.open().then((data) => {
   const about = (i) => data.texts[m.kind[i]] + " " + data.nodes[m.from[i]] + " → " + data.nodes[m.to[i]];
   const fate = (i) => (m.dropped[i] < 0 ? "took " + recording.span(m.took[i]) : "dropped: " + data.texts[m.dropped[i]]);
 
+  const uncaused = data.beginsLate ? "Nothing on this page caused it" : "Its sender began by itself";
+
   /** A message, and hop by hop the way on which its news came; the slowest hop stands out. */
   function message(i) {
     chosen = m.to[i];
@@ -185,7 +187,7 @@ recording.open().then((data) => {
     }
     panel(about(i), [
       element("p", (m.dropped[i] < 0 ? "sent at " : "at ") + recording.time(m.sent[i]) + ", " + fate(i) + ", " + m.size[i].toLocaleString("en") + " bytes"),
-      element("h2", way.length === 1 ? "Its sender began by itself" : "Its way, last hop first: " + way.length + " hops, " + recording.span(whole)),
+      element("h2", way.length === 1 ? uncaused : "Its way, last hop first: " + way.length + " hops, " + recording.span(whole)),
       listing(way.map((hop) => link(told(hop), () => message(hop), hop === slowest && way.length > 1 ? "slow" : ""))),
       element("h2", later.length === 0 ? "Nothing was sent on its arrival" : "What came of it"),
       listing(later.map((next) => link(about(next), () => message(next)))),

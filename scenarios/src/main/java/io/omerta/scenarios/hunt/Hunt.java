@@ -4,6 +4,7 @@ import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.sim.agents.search.Experiment;
 import io.omerta.sim.agents.search.SearchMethod;
 import io.omerta.sim.agents.search.SearchSpace.Point;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,9 @@ public final class Hunt implements Experiment {
      */
     private static final int FRESH_OF_METERED = 3;
 
+    /** In a large network: so many runs have one seed, and aim at the same nodes. */
+    private static final int RUNS_OF_CAST = 20;
+
     private final int fresh;
     private final RandomStream lots;
     private final HuntSpace space;
@@ -51,6 +57,7 @@ public final class Hunt implements Experiment {
     private final Map<Point, Double> tried = new LinkedHashMap<>();
     private final Map<String, Integer> seen = new LinkedHashMap<>();
     private final Set<String> anyway = new TreeSet<>();
+    private @Nullable Cast cast;
     private int attempts;
     private int counted;
     private @Nullable Failing found;
@@ -145,7 +152,7 @@ public final class Hunt implements Experiment {
             sample(new Point(space.space().sizes().stream().map(lots::nextInt).toList()), player);
         }
         if (space.hasVolleys() && !isOver()) {
-            attempt(space.volley(lots));
+            attempt(names -> space.volley(lots, names));
         }
         return sample(point, player);
     }
@@ -160,7 +167,7 @@ public final class Hunt implements Experiment {
         if (isOver()) {
             return null;
         }
-        double value = attempt(space.at(point));
+        double value = attempt(names -> space.at(point, names));
         tried.put(point, value);
         return found == null ? value : null;
     }
@@ -169,12 +176,27 @@ public final class Hunt implements Experiment {
         return found != null || trials.budget().isSpent();
     }
 
-    /** Runs a draft with a seed of its own; gives how much the run tells. */
-    private double attempt(ScenarioDraft unseeded) {
+    /**
+     * Runs a draft with a seed of its own, or with that of its cast; gives how much the run tells.
+     *
+     * @param drafted makes it, given what puts nodes in the place of parts
+     */
+    private double attempt(Function<UnaryOperator<String>, ScenarioDraft> drafted) {
         long seed = RandomStreams.replicationSeed(scenario.seed(), ++attempts);
+        if (!space.needsCast()) {
+            return attempt(drafted.apply(UnaryOperator.identity()), seed, ScenarioReplication.UNWATCHED);
+        }
+        if (cast == null || attempts % RUNS_OF_CAST == 0) {
+            cast = new Cast(scenario.mesh().network().nodes(), seed);
+            attempt(space.undisturbed(), seed, cast);
+        }
+        return isOver() ? 0 : attempt(drafted.apply(cast::fill), cast.seed(), ScenarioReplication.UNWATCHED);
+    }
+
+    private double attempt(ScenarioDraft unseeded, long seed, ScenarioReplication.TraceWatch watch) {
         ScenarioDraft draft = unseeded.with("seed", Long.toString(seed));
         long before = trials.budget().runs();
-        Trial trial = trials.run(draft, mostEvents);
+        Trial trial = trials.run(draft, mostEvents, watch);
         boolean ran = trials.budget().runs() > before;
         double value = trial == null ? 0 : judge(draft, trial);
         if (ran) {

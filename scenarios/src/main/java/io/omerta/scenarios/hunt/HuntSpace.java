@@ -11,7 +11,6 @@ import io.omerta.sim.agents.search.SearchSpace;
 import io.omerta.sim.agents.search.SearchSpace.Point;
 import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.payment.WrittenMoves;
-import io.omerta.sim.network.region.NodePlacement;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -49,6 +49,7 @@ final class HuntSpace {
      */
     private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(9);
 
+    /** Of payments, where he chooses who takes part: one node is as good as another. */
     private static final int MOST_NODES = 200;
 
     private static final List<String> AMOUNTS = List.of("1 cr", "30 cr", "60 cr", "90 cr", "200 cr");
@@ -93,6 +94,7 @@ final class HuntSpace {
     private record Setting(Kind kind, List<String> choices) {}
 
     private final ScenarioDraft scenario;
+    private final boolean needsCast;
     private final List<String> nodes;
 
     /** What volleys are about: nothing in version 2, whose few messages are lied in often enough without them. */
@@ -111,7 +113,8 @@ final class HuntSpace {
     HuntSpace(ScenarioDraft draft, Scenario scenario, long wholeNanos, long seed) {
         this.scenario = draft;
         Subject.Mesh mesh = scenario.mesh();
-        this.nodes = nodes(mesh.network().nodes());
+        this.needsCast = mesh.network().nodes().count() > Cast.FEW_NODES && !(mesh.workload() instanceof PaymentsSpec);
+        this.nodes = needsCast ? Cast.PARTS : nodes(mesh.network().nodes());
         RandomStreams streams = new RandomStreams(seed);
         if (mesh.workload() instanceof PaymentsSpec payments) {
             this.answers = List.of();
@@ -138,7 +141,12 @@ final class HuntSpace {
         long busyNanos = busyNanos(mesh, wholeNanos);
         boolean isMetered = mesh.workload() instanceof SessionsSpec ofSessions && ofSessions.isMetered();
         RandomFaults faults = new RandomFaults(
-                nodes, busyNanos, wholeNanos, isMetered ? LONGEST_NANOS : wholeNanos, streams.stream("hunt.faults"));
+                nodes,
+                needsCast,
+                busyNanos,
+                wholeNanos,
+                isMetered ? LONGEST_NANOS : wholeNanos,
+                streams.stream("hunt.faults"));
         for (int i = 0; i < FAULTS; i++) {
             add(
                     Kind.FAULT,
@@ -244,14 +252,15 @@ final class HuntSpace {
     }
 
     private static List<String> nodes(NetworkModel.Nodes nodes) {
+        return IntStream.range(0, Math.min(MOST_NODES, nodes.count()))
+                .mapToObj(node -> id(nodes, node))
+                .toList();
+    }
+
+    static String id(NetworkModel.Nodes nodes, int node) {
         return nodes instanceof NetworkModel.Listed listed
-                ? listed.members().stream()
-                        .map(NodePlacement::id)
-                        .limit(MOST_NODES)
-                        .toList()
-                : IntStream.range(0, Math.min(MOST_NODES, nodes.count()))
-                        .mapToObj(node -> "node_" + node)
-                        .toList();
+                ? listed.members().get(node).id()
+                : "node_" + node;
     }
 
     /** Until when something begins by itself. */
@@ -293,8 +302,22 @@ final class HuntSpace {
                 settings.stream().map(setting -> setting.choices().size()).toList());
     }
 
-    /** The scenario with what a point stands for. */
-    ScenarioDraft at(Point point) {
+    /** Whether its nodes are the parts of a {@link Cast}. */
+    boolean needsCast() {
+        return needsCast;
+    }
+
+    /** The scenario without an adversary. */
+    ScenarioDraft undisturbed() {
+        return scenario;
+    }
+
+    /**
+     * The scenario with what a point stands for.
+     *
+     * @param cast puts nodes in the place of parts
+     */
+    ScenarioDraft at(Point point, UnaryOperator<String> cast) {
         ScenarioDraft draft = scenario;
         String node = "";
         String behaviour = "";
@@ -303,7 +326,7 @@ final class HuntSpace {
         List<String> answered = new ArrayList<>();
         for (int i = 0; i < settings.size(); i++) {
             Setting setting = settings.get(i);
-            String choice = setting.choices().get(point.choices().get(i));
+            String choice = cast.apply(setting.choices().get(point.choices().get(i)));
             if (!choice.isEmpty()) {
                 switch (setting.kind()) {
                     case NODE -> node = choice;
@@ -351,8 +374,8 @@ final class HuntSpace {
     }
 
     /** The scenario with one node that lies about one transaction, and with nothing else that could keep a session from it. */
-    ScenarioDraft volley(RandomStream stream) {
-        String node = nodes.get(stream.nextInt(nodes.size()));
+    ScenarioDraft volley(RandomStream stream, UnaryOperator<String> cast) {
+        String node = cast.apply(nodes.get(stream.nextInt(nodes.size())));
         return scenario.adding(
                 "agents.members", agent(node, MessageLies.volley(lyingAbout, stream), List.of(), List.of()));
     }

@@ -23,6 +23,7 @@ final class RandomFaults {
     private static final long SHORTEST_MILLIS = 100;
 
     private final List<String> nodes;
+    private final boolean hasOthers;
     private final long busyMillis;
     private final long wholeMillis;
     private final long longestMillis;
@@ -30,13 +31,21 @@ final class RandomFaults {
 
     /**
      * @param nodes ids
+     * @param hasOthers whether the network has many more
      * @param busyNanos until when something begins
      * @param wholeNanos when all is over
      * @param longestNanos the longest time for which the network may fail; crashes may last longer
      */
-    RandomFaults(List<String> nodes, long busyNanos, long wholeNanos, long longestNanos, RandomStream stream) {
+    RandomFaults(
+            List<String> nodes,
+            boolean hasOthers,
+            long busyNanos,
+            long wholeNanos,
+            long longestNanos,
+            RandomStream stream) {
         this.longestMillis = TimeUnit.NANOSECONDS.toMillis(longestNanos);
         this.nodes = nodes;
+        this.hasOthers = hasOthers;
         this.busyMillis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(busyNanos));
         this.wholeMillis = Math.max(2 * SHORTEST_MILLIS, TimeUnit.NANOSECONDS.toMillis(wholeNanos));
         this.stream = stream;
@@ -76,6 +85,9 @@ final class RandomFaults {
 
     /** Mostly a few nodes, now and then up to half of them. */
     private String some() {
+        if (hasOthers && stream.nextInt(3) == 0) {
+            return "{fraction: 0." + (1 + stream.nextInt(5)) + "}";
+        }
         int most = stream.nextInt(3) > 0 ? Math.min(3, nodes.size() - 1) : Math.max(1, nodes.size() / 2);
         Set<String> chosen = new TreeSet<>();
         for (int count = 1 + stream.nextInt(Math.max(1, most)); count > 0; count--) {

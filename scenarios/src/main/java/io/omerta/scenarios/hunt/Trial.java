@@ -7,6 +7,7 @@ import io.omerta.scenarios.run.InconclusiveRun;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunOutcome;
+import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
@@ -65,6 +66,12 @@ public record Trial(List<Violation> violated, long events, String trace, long en
      * @throws InconclusiveRun if it lacks memory: on another computer it might not
      */
     static @Nullable Trial of(Scenario scenario, long mostEvents, BooleanSupplier isOver) {
+        return of(scenario, mostEvents, isOver, ScenarioReplication.UNWATCHED);
+    }
+
+    /** The same with somebody watching. */
+    static @Nullable Trial of(
+            Scenario scenario, long mostEvents, BooleanSupplier isOver, ScenarioReplication.TraceWatch watch) {
         CancellationToken tooLong = new CancellationToken();
         AtomicLong executed = new AtomicLong();
         RunContext context = new RunContext(
@@ -79,8 +86,13 @@ public record Trial(List<Violation> violated, long events, String trace, long en
                     }
                 },
                 tooLong,
-                variant -> (replication, kernel) ->
-                        () -> executed.addAndGet(kernel.trace().events()));
+                variant -> (replication, kernel) -> {
+                    AutoCloseable watching = watch.watch(replication, kernel);
+                    return () -> {
+                        executed.addAndGet(kernel.trace().events());
+                        watching.close();
+                    };
+                });
         RunOutcome outcome;
         try {
             outcome = ScenarioRun.run(scenario, context);

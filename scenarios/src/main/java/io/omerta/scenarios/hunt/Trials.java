@@ -3,6 +3,7 @@ package io.omerta.scenarios.hunt;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
 import java.util.LinkedHashMap;
@@ -43,8 +44,14 @@ public final class Trials {
      */
     @Nullable
     Trial run(ScenarioDraft draft, long mostEvents) {
+        return run(draft, mostEvents, ScenarioReplication.UNWATCHED);
+    }
+
+    /** The same with somebody watching. */
+    @Nullable
+    Trial run(ScenarioDraft draft, long mostEvents, ScenarioReplication.TraceWatch watch) {
         Scenario scenario = load(draft);
-        return scenario == null || !budget.take() ? null : Trial.of(scenario, mostEvents, budget::isOver);
+        return scenario == null || !budget.take() ? null : Trial.of(scenario, mostEvents, budget::isOver, watch);
     }
 
     /**

@@ -69,6 +69,27 @@ class HuntTest {
     }
 
     @Test
+    void inALargeNetworkHeAimsAtThoseWhoTakePart() {
+        Scenario scenario = scenario("network.nodes=1000", ANY_QUORUM);
+
+        Failing found = Objects.requireNonNull(hunt(scenario, 100).failing());
+
+        assertEquals("authorized-lock", found.violation().id());
+    }
+
+    @Test
+    void faultsStrikeAmongAllNodesOfALargeNetwork() {
+        Scenario scenario = ScenarioLoader.load(
+                Path.of("commit/hasty.yaml"), List.of("network.nodes=20000", "workload.sessions=2"));
+
+        Hunt.Result result = Hunt.run(scenario, Path.of("commit"), Set.of(), trials(40), (draft, trial, covered) -> {});
+
+        assertEquals(
+                "protocol.OneOutcome",
+                Objects.requireNonNull(result.failing()).violation().id());
+    }
+
+    @Test
     void aRunThatFailsHasTheEventsThatLedThere(@TempDir Path folder) throws IOException {
         Files.writeString(
                 folder.resolve("restless.omt"),
