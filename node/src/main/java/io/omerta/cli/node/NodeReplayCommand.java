@@ -2,10 +2,13 @@ package io.omerta.cli.node;
 
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.recording.Replay;
 import io.omerta.node.service.NodeFolder;
+import io.omerta.protocol.peer.PeerObserver;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +37,16 @@ final class NodeReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         NodeFolder folder = node.folder();
-        Replay.Result result = folder.replay(
-                recording == null ? folder.recording() : recording,
-                NodeConfig.read(folder.config()),
-                node.passphrase());
+        Replay.Result result;
+        try (ProgressLine line = new ProgressLine(terminal)) {
+            Runnable progress = ShownProgress.ofInputs(line, "");
+            result = folder.replay(
+                    recording == null ? folder.recording() : recording,
+                    NodeConfig.read(folder.config()),
+                    node.passphrase(),
+                    PeerObserver.none(),
+                    nowNanos -> progress.run());
+        }
         if (result.difference() == null && result.steps() == 0) {
             terminal.out()
                     .println("nothing was compared: the recording holds no input. The node has not begun to act, or its"

@@ -3,6 +3,7 @@ package io.omerta.cli.terminal;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.Warnings;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
@@ -35,6 +36,19 @@ public final class ShownProgress implements RunContext.RunProgress {
                 before = events;
                 line.update(() -> String.format(Locale.ROOT, "pass %d, %.1f M events", pass, events / 1e6));
             }
+        };
+    }
+
+    /**
+     * For the recording of a live node: is run at each input.
+     *
+     * @param whose begins the line
+     */
+    public static Runnable ofInputs(ProgressLine line, String whose) {
+        AtomicLong inputs = new AtomicLong();
+        return () -> {
+            long taken = inputs.incrementAndGet();
+            line.update(() -> String.format(Locale.ROOT, "%s%,d inputs taken again", whose, taken));
         };
     }
 

@@ -1,6 +1,7 @@
 package io.omerta.cli.view;
 
-import io.omerta.cli.terminal.Terminal;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.recording.Replay;
 import io.omerta.node.service.NodeFolder;
@@ -97,24 +98,26 @@ final class LiveView {
      */
     static Recording of(List<Path> folders, char @Nullable [] passphrase, Showing showing) {
         LiveView view = new LiveView(folders);
-        for (int node = 0; node < folders.size(); node++) {
-            view.replay(node, passphrase, showing.terminal());
+        try (ProgressLine line = new ProgressLine(showing.terminal())) {
+            for (int node = 0; node < folders.size(); node++) {
+                view.replay(node, passphrase, line);
+            }
         }
         return view.recording(showing.stretch());
     }
 
-    private void replay(int node, char @Nullable [] passphrase, Terminal terminal) {
+    private void replay(int node, char @Nullable [] passphrase, ProgressLine line) {
         NodeFolder folder = new NodeFolder(folders.get(node));
         peers.add(folder.peerId(passphrase));
         Watcher watcher = new Watcher(node);
-        Replay.Result result = folder.replay(
-                folder.recording(),
-                NodeConfig.read(folder.config()),
-                passphrase,
-                watcher,
-                now -> watcher.nowNanos = now);
+        Runnable progress = ShownProgress.ofInputs(line, "node " + (node + 1) + " of " + folders.size() + ": ");
+        Replay.Result result =
+                folder.replay(folder.recording(), NodeConfig.read(folder.config()), passphrase, watcher, now -> {
+                    watcher.nowNanos = now;
+                    progress.run();
+                });
         if (result.difference() != null) {
-            terminal.err().println(folders.get(node) + " does not repeat itself from there on: " + result.difference());
+            line.println(folders.get(node) + " does not repeat itself from there on: " + result.difference());
         }
     }
 

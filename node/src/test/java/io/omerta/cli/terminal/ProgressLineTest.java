@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.cli.Transcript;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 
 class ProgressLineTest {
@@ -17,6 +18,17 @@ class ProgressLineTest {
         new ProgressLine(screen.terminal(), () -> nowNanos).update(() -> "1 of 9");
 
         assertEquals("\r1 of 9" + ERASE, screen.err());
+    }
+
+    @Test
+    void aReplicationThatIsRunOnceMoreIsTheNextPass() {
+        Transcript screen = Transcript.ofScreen(80);
+        LongConsumer events = ShownProgress.ofEvents(new ProgressLine(screen.terminal(), () -> nowNanos));
+        events.accept(2_500_000);
+        pass(100);
+        events.accept(100_000);
+
+        assertEquals("\rpass 1, 2.5 M events" + ERASE + "\rpass 2, 0.1 M events" + ERASE, screen.err());
     }
 
     @Test
