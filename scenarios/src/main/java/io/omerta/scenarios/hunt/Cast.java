@@ -1,8 +1,6 @@
 package io.omerta.scenarios.hunt;
 
 import io.omerta.scenarios.model.NetworkModel;
-import io.omerta.scenarios.run.ScenarioReplication;
-import io.omerta.sim.kernel.EventKernel;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +13,7 @@ import java.util.stream.Stream;
  * The nodes of a large network that take part in a run, found by watching it. Nodes picked blindly would mostly be bystanders. An
  * adversary is written against {@link #PARTS}, which a cast fills with those who hear most, in the order in which they first do.
  */
-final class Cast implements ScenarioReplication.TraceWatch {
+final class Cast implements MessageWatch {
     /** Networks up to this size need none. */
     static final int FEW_NODES = 30;
 
@@ -44,14 +42,10 @@ final class Cast implements ScenarioReplication.TraceWatch {
     }
 
     @Override
-    public AutoCloseable watch(int replication, EventKernel kernel) {
-        kernel.trace().observe((index, time, source, counter, type, target, a, b, c) -> {
-            // Source 0 is control, and a node's own events are its timers.
-            if (source > 0 && source - 1 != target && target >= 0 && target < nodes.count()) {
-                heard.merge(target, 1L, Long::sum);
-            }
-        });
-        return () -> {};
+    public void arrived(long nanos, int node) {
+        if (node >= 0 && node < nodes.count()) {
+            heard.merge(node, 1L, Long::sum);
+        }
     }
 
     /** A text with nodes in place of parts, once the run has been watched. */

@@ -119,12 +119,13 @@ public final class Hunt implements Experiment {
     public static Result run(Scenario scenario, Path directory, Set<String> known, Trials trials, Watcher watcher) {
         ScenarioDraft draft = FirstFailure.alone(scenario, directory);
         Scenario alone = draft.load();
-        Trial undisturbed = trials.run(draft, Long.MAX_VALUE);
+        Moments moments = new Moments();
+        Trial undisturbed = trials.run(draft, Long.MAX_VALUE, moments);
         if (alone == null || undisturbed == null) {
             return new Result(null, 0, Set.of());
         }
         Hunt hunt = new Hunt(
-                new HuntSpace(draft, alone, undisturbed.endNanos(), scenario.seed()),
+                new HuntSpace(draft, alone, undisturbed.endNanos(), moments, scenario.seed()),
                 alone,
                 GROWTH * undisturbed.events() + 100_000,
                 known,

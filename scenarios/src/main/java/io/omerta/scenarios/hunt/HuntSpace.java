@@ -108,9 +108,10 @@ final class HuntSpace {
      * @param draft what is attacked
      * @param scenario the same
      * @param wholeNanos how long it lasts by itself
+     * @param moments of the messages in that time
      * @param seed of what is drawn
      */
-    HuntSpace(ScenarioDraft draft, Scenario scenario, long wholeNanos, long seed) {
+    HuntSpace(ScenarioDraft draft, Scenario scenario, long wholeNanos, Moments moments, long seed) {
         this.scenario = draft;
         Subject.Mesh mesh = scenario.mesh();
         this.needsCast = mesh.network().nodes().count() > Cast.FEW_NODES && !(mesh.workload() instanceof PaymentsSpec);
@@ -140,13 +141,12 @@ final class HuntSpace {
         }
         long busyNanos = busyNanos(mesh, wholeNanos);
         boolean isMetered = mesh.workload() instanceof SessionsSpec ofSessions && ofSessions.isMetered();
-        RandomFaults faults = new RandomFaults(
-                nodes,
-                needsCast,
-                busyNanos,
-                wholeNanos,
-                isMetered ? LONGEST_NANOS : wholeNanos,
-                streams.stream("hunt.faults"));
+        RandomFaults.Times useful = new RandomFaults.Times(
+                mesh.workload() instanceof SessionsSpec ? TimeUnit.NANOSECONDS.toMillis(busyNanos) : 0,
+                TimeUnit.NANOSECONDS.toMillis(wholeNanos),
+                TimeUnit.NANOSECONDS.toMillis(isMetered ? LONGEST_NANOS : wholeNanos),
+                moments);
+        RandomFaults faults = new RandomFaults(nodes, needsCast, useful, streams.stream("hunt.faults"));
         for (int i = 0; i < FAULTS; i++) {
             add(
                     Kind.FAULT,

@@ -4,7 +4,6 @@ import io.omerta.sim.random.RandomStream;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /** Draws faults for the nodes and times of a scenario; each as YAML. */
 final class RandomFaults {
@@ -24,40 +23,35 @@ final class RandomFaults {
 
     private final List<String> nodes;
     private final boolean hasOthers;
-    private final long busyMillis;
-    private final long wholeMillis;
-    private final long longestMillis;
+    private final Times times;
     private final RandomStream stream;
+
+    /**
+     * When faults are of use.
+     *
+     * @param beginningMillis until when sessions begin; 0 if that is not known
+     * @param wholeMillis when all is over
+     * @param longestMillis the longest time for which the network may fail; crashes may last longer
+     */
+    record Times(long beginningMillis, long wholeMillis, long longestMillis, Moments moments) {}
 
     /**
      * @param nodes ids
      * @param hasOthers whether the network has many more
-     * @param busyNanos until when something begins
-     * @param wholeNanos when all is over
-     * @param longestNanos the longest time for which the network may fail; crashes may last longer
      */
-    RandomFaults(
-            List<String> nodes,
-            boolean hasOthers,
-            long busyNanos,
-            long wholeNanos,
-            long longestNanos,
-            RandomStream stream) {
-        this.longestMillis = TimeUnit.NANOSECONDS.toMillis(longestNanos);
+    RandomFaults(List<String> nodes, boolean hasOthers, Times times, RandomStream stream) {
         this.nodes = nodes;
         this.hasOthers = hasOthers;
-        this.busyMillis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(busyNanos));
-        this.wholeMillis = Math.max(2 * SHORTEST_MILLIS, TimeUnit.NANOSECONDS.toMillis(wholeNanos));
+        this.times = times;
         this.stream = stream;
     }
 
     String next() {
         String kind = KINDS.get(stream.nextInt(KINDS.size()));
-        long at = (long) (stream.nextDouble() * (stream.nextInt(3) > 0 ? busyMillis : wholeMillis));
-        double span = StrictMath.log((double) wholeMillis / SHORTEST_MILLIS);
+        double span = StrictMath.log(Math.max(2, (double) times.wholeMillis() / SHORTEST_MILLIS));
         long drawn = (long) (SHORTEST_MILLIS * StrictMath.exp(stream.nextDouble() * span));
-        long duration = kind.equals("crash") || kind.equals("clock") ? drawn : Math.min(drawn, longestMillis);
-        String when = "{type: " + kind + ", at: " + at + " ms, duration: " + duration + " ms";
+        long duration = kind.equals("crash") || kind.equals("clock") ? drawn : Math.min(drawn, times.longestMillis());
+        String when = "{type: " + kind + ", at: " + start(duration) + " ms, duration: " + duration + " ms";
         String where = ", nodes: " + some();
         return when
                 + switch (kind) {
@@ -73,6 +67,17 @@ final class RandomFaults {
                     default -> where;
                 }
                 + "}";
+    }
+
+    /** Mostly while sessions begin, or else over a message; now and then at any time. */
+    private long start(long durationMillis) {
+        int lot = stream.nextInt(6);
+        if (lot < 4 && times.beginningMillis() > 0) {
+            return (long) (stream.nextDouble() * times.beginningMillis());
+        }
+        return lot < 5 && !times.moments().isEmpty()
+                ? times.moments().startMillis(durationMillis, stream)
+                : (long) (stream.nextDouble() * times.wholeMillis());
     }
 
     private String inFlight() {

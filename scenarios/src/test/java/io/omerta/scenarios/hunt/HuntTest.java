@@ -82,7 +82,30 @@ class HuntTest {
         Scenario scenario = ScenarioLoader.load(
                 Path.of("commit/hasty.yaml"), List.of("network.nodes=20000", "workload.sessions=2"));
 
-        Hunt.Result result = Hunt.run(scenario, Path.of("commit"), Set.of(), trials(40), (draft, trial, covered) -> {});
+        Hunt.Result result =
+                Hunt.run(scenario, Path.of("commit"), Set.of(), trials(100), (draft, trial, covered) -> {});
+
+        assertEquals(
+                "protocol.OneOutcome",
+                Objects.requireNonNull(result.failing()).violation().id());
+    }
+
+    @Test
+    void faultsStrikeWhileMessagesTravelThoughATimerRunsForADay(@TempDir Path folder) throws IOException {
+        Files.writeString(
+                folder.resolve("hasty.omt"),
+                Files.readString(Path.of("commit/hasty.omt"))
+                        .replace("parameters (", "parameters ( RETENTION = 24 hours")
+                        .replace(
+                                "state VOTING\n    state COMMITTED terminal",
+                                "state VOTING\n    state COMMITTED\n    state GONE terminal")
+                        .replace(
+                                "VOTING -> ABORTED on",
+                                "COMMITTED -> GONE on timeout(RETENTION)\n    VOTING -> ABORTED on"));
+        Path file = Files.copy(Path.of("commit/hasty.yaml"), folder.resolve("hasty.yaml"));
+        Scenario scenario = ScenarioLoader.load(file, List.of("duration=2 d"));
+
+        Hunt.Result result = Hunt.run(scenario, folder, Set.of(), trials(100), (draft, trial, covered) -> {});
 
         assertEquals(
                 "protocol.OneOutcome",
