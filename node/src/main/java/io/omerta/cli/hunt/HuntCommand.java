@@ -20,6 +20,7 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.IdleSettings;
 import io.omerta.scenarios.run.KnownReplications;
 import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -147,6 +148,13 @@ public final class HuntCommand implements Callable<Integer> {
             progress.println((variant.isEmpty() ? scenario.name() : variant)
                     + ": inconclusive, since not even the run without an adversary came to a result; give a larger --budget,"
                     + " or see what \"omerta run\" says");
+        }
+        if (result.failing() == null && result.unjudged() > 0) {
+            progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + result.unjudged() + " of "
+                    + FoundFile.runs(budget.runs())
+                    + " came to no result, so what they violate is not known: a run is broken off if it grows far longer than the undisturbed one,"
+                    + " as in a storm of messages. They are the inconclusive ones in "
+                    + tries.file()));
         }
         return new Prey(result, budget.runs(), ProcessorTime.nanos() - sinceNanos);
     }

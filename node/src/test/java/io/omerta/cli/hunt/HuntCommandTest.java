@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.Omerta;
+import io.omerta.cli.SmallProtocol;
 import io.omerta.cli.SmallScenario;
 import io.omerta.cli.Transcript;
 import java.io.IOException;
@@ -106,6 +107,28 @@ class HuntCommandTest {
         assertTrue(
                 transcript.out().startsWith("small: nothing was violated in 4 runs, which came by "), transcript.out());
         assertFalse(Files.exists(folder.resolve("found.yaml")));
+    }
+
+    @Test
+    void runsThatGrowTooLongToBeJudgedAreTold() {
+        SmallProtocol.write(
+                folder,
+                "storm.omt",
+                SmallProtocol.CLEAN
+                        .replace("parameters (", "parameters ( AGAIN = 1 milliseconds")
+                        .replace("state DEAF terminal", "state DEAF idle")
+                        .replace("LISTENING -> DEAF", "DEAF -> DEAF on timeout(AGAIN)\n    LISTENING -> DEAF"));
+        String storm =
+                """
+                schema_version: 1
+                duration: 10 min
+                network: {preset: omerta, nodes: 3, loss: off}
+                workload: {type: protocol, file: storm.omt, sessions: 3, calls: ['Caller.greet(Host, "hi")']}
+                """;
+
+        assertEquals(0, run("hunt", storm, "--runs", "20", "--to", "{}/found.yaml"), transcript.err());
+
+        assertTrue(transcript.err().contains(" of 20 runs came to no result"), transcript.err());
     }
 
     /** Whoever wants to know whether a run of the table is true gives its seed and its settings to {@code omerta run}. */

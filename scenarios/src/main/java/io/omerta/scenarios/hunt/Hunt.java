@@ -60,6 +60,7 @@ public final class Hunt implements Experiment {
     private @Nullable Cast cast;
     private int attempts;
     private int counted;
+    private int unjudged;
     private @Nullable Failing found;
 
     private Hunt(
@@ -82,8 +83,9 @@ public final class Hunt implements Experiment {
      * @param failing what was found, or null
      * @param covered transitions and kinds of faults that any run came by
      * @param anyway properties that were violated, but would have been without the scenario's changes of the protocol, too
+     * @param unjudged runs that came to no result, such as those that grew too long
      */
-    public record Result(@Nullable Failing failing, int covered, Set<String> anyway) {}
+    public record Result(@Nullable Failing failing, int covered, Set<String> anyway, int unjudged) {}
 
     /** Sees every run of a hunt when it has ended. */
     @FunctionalInterface
@@ -122,7 +124,7 @@ public final class Hunt implements Experiment {
         Moments moments = new Moments();
         Trial undisturbed = trials.run(draft, Long.MAX_VALUE, moments);
         if (alone == null || undisturbed == null) {
-            return new Result(null, 0, Set.of());
+            return new Result(null, 0, Set.of(), 0);
         }
         Hunt hunt = new Hunt(
                 new HuntSpace(draft, alone, undisturbed.endNanos(), moments, scenario.seed()),
@@ -140,7 +142,7 @@ public final class Hunt implements Experiment {
                     hunt,
                     new RandomStreams(scenario.seed()).stream("hunt.search"));
         }
-        return new Result(hunt.found, hunt.seen.size(), hunt.anyway);
+        return new Result(hunt.found, hunt.seen.size(), hunt.anyway, hunt.unjudged);
     }
 
     @Override
@@ -201,6 +203,7 @@ public final class Hunt implements Experiment {
         boolean ran = trials.budget().runs() > before;
         double value = trial == null ? 0 : judge(draft, trial);
         if (ran) {
+            unjudged += trial == null && !trials.budget().isOver() ? 1 : 0;
             watcher.tried(draft, trial, seen.size());
         }
         return value;
