@@ -184,6 +184,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.3</version>
           <configuration>
+            <!-- Two classes at once. So none may have a fixed port, or a fixed name for a namespace or machine. -->
+            <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <!-- Most tests are over before the second compiler is of any use, and leave no core free for a collector. -->
             <argLine>-Xss4m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true</argLine>

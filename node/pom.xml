@@ -67,9 +67,6 @@
       </resource>
     </resources>
     <plugins>
-      <!-- Many tests wait for real nodes: two classes at once take little more than half the time. So none may have a fixed port
-           or a fixed name for a namespace or machine. -->
-      <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

@@ -23,8 +23,6 @@
 
   <build>
     <plugins>
-      <!-- Nothing here waits for anything: two classes of tests at once take half the time. -->
-      <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

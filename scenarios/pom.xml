@@ -40,9 +40,5 @@
         <excludes><exclude>**/dependencies.properties</exclude></excludes>
       </resource>
     </resources>
-    <plugins>
-      <!-- Nothing here waits for anything: two classes of tests at once take half the time. -->
-      <plugin><artifactId>maven-surefire-plugin</artifactId><configuration><forkCount>2</forkCount></configuration></plugin>
-    </plugins>
   </build>
 </project>

@@ -213,6 +213,7 @@ class BadInputTest {
             run {} --variant few   | {}: unknown variant "few"; the scenario has no variants
             replay nowhere           | nowhere is not the directory of a run: it has no traces.json; try out/latest
             diff nowhere {}        | nowhere is not the directory of a run: it has no traces.json; try out/latest
+            report nowhere/latest    | nowhere/latest is not the directory of a run: it has no result.json; "omerta run" makes that link
             report nowhere           | nowhere is not the directory of a run: it has no result.json; try out/latest
             list nowhere             | nowhere is not a folder; give a folder that holds scenario files
             explain workload.fanuot  | there is no key "fanuot" in workload; did you mean "fanout"?

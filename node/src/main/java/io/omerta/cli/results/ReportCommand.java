@@ -5,6 +5,7 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.reports.RunReport;
 import io.omerta.reports.data.ResultFile;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ public final class ReportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (!Files.exists(run.resolve(ResultFile.NAME))) {
             throw new InvalidInputException(
-                    run + " is not the directory of a run: it has no " + ResultFile.NAME + "; try out/latest");
+                    run + " is not the directory of a run: " + RunDirectory.lacks(run, ResultFile.NAME));
         }
         try {
             RunResult result = RunReport.read(run);

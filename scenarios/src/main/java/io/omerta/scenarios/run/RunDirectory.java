@@ -185,6 +185,14 @@ public final class RunDirectory {
         }
     }
 
+    /** Says that a folder, which was given as that of a run, lacks a file, and what to do. */
+    public static String lacks(Path folder, String file) {
+        return "it has no " + file
+                + (folder.endsWith(LATEST)
+                        ? "; \"omerta run\" makes that link in its --out when a run has ended"
+                        : "; try out/latest");
+    }
+
     /** Whether a folder sums up a suite or a sweep, whose runs have folders of their own. */
     public static boolean isSummary(Path folder) {
         try {

@@ -220,10 +220,7 @@ public final class ScenarioRun {
         coverage = coverage.plus(attackCoverage());
         for (Part part : parts) {
             if (part.scenario().swarm() != null) {
-                tables.add(SwarmTable.of(
-                        part.scenario().swarm(),
-                        part.variant(),
-                        part.findings().stream().map(ReplicationFindings::trace).toList()));
+                tables.add(SwarmTable.of(part.scenario().swarm(), part.variant(), part.findings()));
             }
         }
         tables.addAll(CoverageTable.of(coverage));

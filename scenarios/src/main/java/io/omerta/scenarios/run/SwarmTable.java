@@ -3,7 +3,9 @@ package io.omerta.scenarios.run;
 import io.omerta.scenarios.model.Swarm;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
 import io.omerta.sim.record.Table;
+import io.omerta.sim.study.ReplicationFindings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** What each replication has drawn. */
@@ -16,9 +18,9 @@ public final class SwarmTable {
     private SwarmTable() {}
 
     /** @param variant name, or "" */
-    static Table of(Swarm swarm, String variant, List<ReplicationTrace> replications) {
+    static Table of(Swarm swarm, String variant, List<ReplicationFindings> replications) {
         List<List<String>> rows = new ArrayList<>();
-        for (ReplicationTrace replication : replications.subList(0, Math.min(ROWS_MAX, replications.size()))) {
+        for (ReplicationTrace replication : shown(replications)) {
             rows.add(List.of(
                     Integer.toString(replication.index()),
                     Long.toString(replication.seed()),
@@ -28,8 +30,20 @@ public final class SwarmTable {
                 variant.isEmpty() ? ID : ID + "-" + variant,
                 "What each replication drew" + (variant.isEmpty() ? "" : ": " + variant),
                 "Each runs with some of the options only, for one may hide what another shows."
-                        + (replications.size() > ROWS_MAX ? " The first " + ROWS_MAX + " replications." : ""),
+                        + (replications.size() > ROWS_MAX
+                                ? " Only " + ROWS_MAX + " are listed: those that violate a property, then the first."
+                                : ""),
                 List.of("replication", "seed", "drawn"),
                 rows);
+    }
+
+    private static List<ReplicationTrace> shown(List<ReplicationFindings> replications) {
+        return replications.stream()
+                .sorted(Comparator.comparing(
+                        found -> found.checks().stream().allMatch(ReplicationFindings.Check::held)))
+                .limit(ROWS_MAX)
+                .map(ReplicationFindings::trace)
+                .sorted(Comparator.comparingInt(ReplicationTrace::index))
+                .toList();
     }
 }

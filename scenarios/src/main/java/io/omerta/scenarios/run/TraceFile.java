@@ -70,7 +70,7 @@ public final class TraceFile {
             throw new InvalidInputException(directory + " is not the directory of a run: "
                     + (RunDirectory.isSummary(directory)
                             ? "it sums up a suite or a sweep; give the folder of one of its runs, such as out/NAME/seed-1-..."
-                            : "it has no " + NAME + "; try out/latest"));
+                            : RunDirectory.lacks(directory, NAME)));
         }
         try {
             JsonNode root = JSON.readTree(Files.readAllBytes(file));

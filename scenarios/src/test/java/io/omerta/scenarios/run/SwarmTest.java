@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Swarm;
 import io.omerta.sim.random.RandomStreams;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -61,6 +63,29 @@ class SwarmTest {
                     scenario.mesh().faults().size(),
                     "seed " + seed);
         }
+    }
+
+    @Test
+    void ofManyReplicationsTheReportListsThoseThatViolateSomething() {
+        Scenario hasty = ScenarioLoader.load(
+                Path.of("commit/hasty.yaml"),
+                List.of(
+                        "replications=400",
+                        "workload.sessions=1",
+                        "faults=[{type: loss, at: 0 s, nodes: all, probability: 0.1}]",
+                        "swarm={omit: [faults]}"));
+
+        List<List<String>> rows = Runs.run(hasty).result().tables().stream()
+                .filter(table -> table.id().equals(SwarmTable.ID))
+                .findFirst()
+                .orElseThrow()
+                .rows();
+
+        assertEquals(200, rows.size());
+        List<List<String>> late =
+                rows.stream().filter(row -> Integer.parseInt(row.get(0)) >= 200).toList();
+        assertTrue(late.size() > 5, late::toString);
+        late.forEach(row -> assertEquals("faults: loss at 0 s", row.get(2)));
     }
 
     /** A new option leaves alone what was drawn before. */
