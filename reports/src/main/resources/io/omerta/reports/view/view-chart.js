@@ -29,8 +29,10 @@ var sequence = {
     of.steps.forEach((i) => line.has(key(i)) || line.set(key(i), lines.push(i) - 1));
     const before = Math.max(0, Math.min(of.steps.indexOf(of.focus) - (sequence.STEPS_MAX * 3) / 4, of.steps.length - sequence.STEPS_MAX));
     const shown = of.steps.slice(before, before + sequence.STEPS_MAX);
-    const height = 60 + shown.length * sequence.ROW;
-    const picture = svg("svg", { width: sequence.LEFT + (lines.length + 1) * sequence.WIDE, height, role: "group" });
+    const height = 22 + shown.length * sequence.ROW;
+    const width = sequence.LEFT + (lines.length + 1) * sequence.WIDE;
+    const names = svg("svg", { width, height: 38, class: "names" });
+    const picture = svg("svg", { width, height, role: "group" });
     const head = svg("marker", { id: "head", viewBox: "0 0 8 8", refX: 8, refY: 4, markerWidth: 7, markerHeight: 7, orient: "auto" });
     head.append(svg("path", { d: "M0 0L8 4L0 8z", fill: map.colour("--message") }));
     picture.append(head);
@@ -40,14 +42,14 @@ var sequence = {
     lines.forEach((i) => {
       const machine = data.texts[s.machine[i]];
       const node = data.nodes[s.node[i]];
-      picture.append(svg("line", { class: "lifeline", x1: x(i), x2: x(i), y1: 38, y2: height }));
-      picture.append(svg("text", { x: x(i), y: 16, "text-anchor": "middle" }, machine));
-      if (node !== machine) picture.append(svg("text", { x: x(i), y: 31, "text-anchor": "middle", class: "state" }, node));
+      picture.append(svg("line", { class: "lifeline", x1: x(i), x2: x(i), y1: 0, y2: height }));
+      names.append(svg("text", { x: x(i), y: 16, "text-anchor": "middle" }, machine));
+      if (node !== machine) names.append(svg("text", { x: x(i), y: 31, "text-anchor": "middle", class: "state" }, node));
     });
     const rows = new Map();
     const states = new Map();
     shown.forEach((i, place) => {
-      const y = 56 + place * sequence.ROW;
+      const y = 18 + place * sequence.ROW;
       rows.set(i, y);
       const group = svg("g", { "data-step": i, tabindex: 0, role: "button", "aria-label": recording.time(s.at[i]) + " " + data.nodes[s.node[i]] + " " + of.told(i) });
       group.append(svg("title", {}, of.told(i)));
@@ -81,7 +83,7 @@ var sequence = {
       picture.append(group);
     });
     box.textContent = "";
-    box.append(picture);
+    box.append(names, picture);
     const after = of.steps.length - before - shown.length;
     const turn = (text, step) => {
       const button = document.createElement("button");
@@ -90,7 +92,7 @@ var sequence = {
       button.addEventListener("click", () => of.act(step));
       return button;
     };
-    if (before > 0) box.prepend(turn(before + " earlier steps", of.steps[before - 1]));
+    if (before > 0) names.after(turn(before + " earlier steps", of.steps[before - 1]));
     if (after > 0) box.append(turn(after + " later steps", of.steps[before + shown.length]));
     return of.steps.length + " steps of " + lines.length + " machines" + (before + after > 0 ? ", " + (before + 1) + " to " + (before + shown.length) + " shown" : "");
   },

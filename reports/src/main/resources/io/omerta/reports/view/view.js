@@ -305,14 +305,15 @@ recording.open().then((data) => {
     select(s.session[i], i);
   }
 
-  /** Draws the session of a violation: the one that it names, or else that of the step at its time. Whether there is one. */
+  /** Draws the session of a violation: the one that it names, or else that of the step at its time and node. Whether there is one. */
   function blame(mark) {
     const rounding = 500; // Its time may be given in milliseconds.
-    if (data.cutOff && mark.from - rounding > data.end) return false;
     const named = Array.from(sessions.keys()).filter((session) => mark.text.includes("hash:" + data.texts[session])).pop(); // Later names are longer.
-    const steps = named === undefined ? Array.from(s.at.keys()) : sessions.get(named);
+    const node = /\bnode (\d+)/.exec(mark.text);
+    const steps = named === undefined ? Array.from(s.at.keys()).filter((i) => !node || s.node[i] === Number(node[1])) : sessions.get(named);
     const last = steps.filter((i) => s.at[i] <= mark.from + rounding).pop();
     if (last === undefined || (named === undefined && s.at[last] < mark.from - rounding)) return false;
+    if (mark.from > data.end + rounding) go(s.at[last]);
     select(s.session[last], last);
     return true;
   }

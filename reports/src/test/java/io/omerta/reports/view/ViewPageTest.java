@@ -105,6 +105,8 @@ final class ViewPageTest {
     @CsvSource({
         "Not so: hash:bad0ff gave up, 70, bad0",
         "Not so: somebody gave up, 70, 900d",
+        "Not so: node 1 has lost, 70, bad0",
+        "Not so: node 0 has lost, 70, 5e55",
         "Not so: too slow, 90, 5e55"
     })
     void thePageOpensWithTheSessionOfTheFirstViolation(String text, int atMillis, String session, @TempDir Path folder)

@@ -10,31 +10,25 @@ import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.region.Region;
+import io.omerta.sim.network.session.SessionListener;
 import io.omerta.sim.network.session.SessionWorkload;
 import io.omerta.sim.network.session.WatchedSessions;
 import io.omerta.sim.network.workload.SessionsSpec;
-import io.omerta.sim.study.ReplicationFindings;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.LongConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * Runs one replication again with somebody watching. As a run repeats itself, nothing need have been recorded of it before.
  */
 public final class ReplicationView {
-    /** How checks say when a property was first violated. */
-    private static final Pattern FIRST = Pattern.compile("first at (\\d+\\.\\d+) s: (.*)", Pattern.DOTALL);
-
-    private static final long NEVER = Long.MAX_VALUE;
-
     /**
      * @param trace SHA-256 of what happened
-     * @param violatedNanos the earliest time that a violation names; {@link Long#MAX_VALUE} if none does
+     * @param causeNanos when what led to the first violation has happened, if there is one that tells
      */
-    public record Seen(Recording recording, String trace, long violatedNanos) {}
+    public record Seen(Recording recording, String trace, OptionalLong causeNanos) {}
 
     private ReplicationView() {}
 
@@ -50,11 +44,11 @@ public final class ReplicationView {
      */
     public static Seen record(Scenario scenario, long seed, String subtitle, LongConsumer progress) throws Exception {
         Seen first = record(scenario, seed, subtitle, Stretch.from(0), progress);
-        long violated = first.violatedNanos();
-        if (violated == NEVER || first.recording().reaches(violated)) {
+        OptionalLong cause = first.causeNanos();
+        if (cause.isEmpty() || first.recording().reaches(cause.getAsLong())) {
             return first;
         }
-        return record(scenario, seed, subtitle, first.recording().around(violated), progress);
+        return record(scenario, seed, subtitle, first.recording().around(cause.getAsLong()), progress);
     }
 
     /** Like the other one, for a stretch of the caller's. */
@@ -88,22 +82,25 @@ public final class ReplicationView {
                         FaultTimes.label(fault) + " from " + VirtualTime.format(fault.at()),
                         fault.at(),
                         FaultTimes.end(fault))));
+        SeenViolations violations = new SeenViolations();
         network.addObserver(new SeenMessages(network, recording));
         if (watched.workload() instanceof SessionWorkload sessions && mesh.workload() instanceof SessionsSpec spec) {
-            sessions.listen(new SeenSteps(spec.protocol().known(), peers(sessions), recording));
+            sessions.listen(both(new SeenSteps(spec.protocol().known(), peers(sessions), recording), violations));
         }
         if (watched.workload() instanceof WatchedSessions own) {
-            own.listen(new SeenSteps(own.transactions(), peers(own), recording));
+            own.listen(both(new SeenSteps(own.transactions(), peers(own), recording), violations));
         }
         model.kernel().trace().atMarks(progress);
         model.run();
-        long violated = NEVER;
-        for (ReplicationFindings.Check check : watched.checks()) {
-            if (!check.held()) {
-                violated = Math.min(violated, mark(check, model.kernel().now(), recording));
-            }
-        }
-        return new Seen(recording, model.kernel().trace().sha256(), violated);
+        OptionalLong cause = violations.mark(watched.checks(), model.kernel().now(), recording);
+        return new Seen(recording, model.kernel().trace().sha256(), cause);
+    }
+
+    private static SessionListener both(SeenSteps steps, SeenViolations violations) {
+        return (nanos, node, session, input, outcome) -> {
+            steps.stepped(nanos, node, session, input, outcome);
+            violations.stepped(session.session(), nanos);
+        };
     }
 
     private static SeenSteps.Peers peers(WatchedSessions sessions) {
@@ -142,16 +139,5 @@ public final class ReplicationView {
                 return SessionWorkload.clockMillis(timeNanos);
             }
         };
-    }
-
-    /** Marks a violation, at the end if it names no time; gives the time that it names, or {@link #NEVER}. */
-    private static long mark(ReplicationFindings.Check check, long endNanos, Recording recording) {
-        Matcher first = FIRST.matcher(check.measured());
-        boolean timed = first.find();
-        long at = timed ? Math.round(Double.parseDouble(first.group(1)) * 1e9) : endNanos;
-        String text = "Not so: " + check.statement() + ". " + (timed ? first.group(2) : check.measured());
-        recording.mark(new Recording.Mark("violation", text, at, at));
-        // Checks round to milliseconds.
-        return timed ? at + VirtualTime.MILLISECOND : NEVER;
     }
 }
