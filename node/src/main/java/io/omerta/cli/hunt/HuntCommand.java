@@ -152,8 +152,8 @@ public final class HuntCommand implements Callable<Integer> {
         if (result.failing() == null && result.unjudged() > 0) {
             progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + result.unjudged() + " of "
                     + FoundFile.runs(budget.runs())
-                    + " came to no result, so what they violate is not known: a run is broken off if it grows far longer than the undisturbed one,"
-                    + " as in a storm of messages. They are the inconclusive ones in "
+                    + " came to no result, so what they violate is not known: a run is broken off if it grows far"
+                    + " longer than the undisturbed one, as in a storm of messages. They are the inconclusive ones in "
                     + tries.file()));
         }
         return new Prey(result, budget.runs(), ProcessorTime.nanos() - sinceNanos);

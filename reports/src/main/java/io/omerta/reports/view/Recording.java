@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What happened in one replication: messages, steps of machines, and times worth looking at. Mutable, filled in the order of
- * events, and bounded: it holds one stretch of time, which ends when there is no room for a message or a step. Times are nanoseconds from the start of the run, up to 2^51.
+ * events, and bounded: it holds one stretch of time, which ends when there is no room for a message or a step.
+ * Times are nanoseconds from the start of the run, up to 2^51.
  */
 public final class Recording {
     /** Messages and steps, each. A page of so many still opens and plays. */

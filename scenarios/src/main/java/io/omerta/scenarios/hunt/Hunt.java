@@ -85,7 +85,12 @@ public final class Hunt implements Experiment {
      * @param anyway properties that were violated, but would have been without the scenario's changes of the protocol, too
      * @param unjudged runs that came to no result, such as those that grew too long
      */
-    public record Result(@Nullable Failing failing, int covered, Set<String> anyway, int unjudged) {}
+    public record Result(@Nullable Failing failing, int covered, Set<String> anyway, int unjudged) {
+        /** Of a hunt in which every run was judged. */
+        public Result(@Nullable Failing failing, int covered, Set<String> anyway) {
+            this(failing, covered, anyway, 0);
+        }
+    }
 
     /** Sees every run of a hunt when it has ended. */
     @FunctionalInterface
@@ -124,7 +129,7 @@ public final class Hunt implements Experiment {
         Moments moments = new Moments();
         Trial undisturbed = trials.run(draft, Long.MAX_VALUE, moments);
         if (alone == null || undisturbed == null) {
-            return new Result(null, 0, Set.of(), 0);
+            return new Result(null, 0, Set.of());
         }
         Hunt hunt = new Hunt(
                 new HuntSpace(draft, alone, undisturbed.endNanos(), moments, scenario.seed()),

@@ -86,9 +86,13 @@ public final class RunComparison {
     /**
      * Compares replication by replication.
      *
-     * @param progress is told now and then how many events of a replication have been run again
      * @return the first difference, or null if every trace that both have is the same
      */
+    public static @Nullable Divergence compare(Side one, Side two) {
+        return compare(one, two, events -> {});
+    }
+
+    /** The same, telling now and then how many events of a replication have been run again. */
     public static @Nullable Divergence compare(Side one, Side two, LongConsumer progress) {
         Map<List<Object>, ReplicationRecord> others = new HashMap<>();
         two.traces().forEach(replication -> others.put(place(replication), replication));

@@ -31,7 +31,7 @@ class RunComparisonTest {
     void theSameRunHasNoDifference() {
         Scenario scenario = Runs.scenario(Runs.GOSSIP);
 
-        assertNull(compare(side(scenario), side(scenario)));
+        assertNull(RunComparison.compare(side(scenario), side(scenario)));
     }
 
     @Test
@@ -54,7 +54,7 @@ class RunComparisonTest {
         Scenario one = Runs.scenario(PING.formatted("501 s") + pause.formatted(""));
         Scenario two = Runs.scenario(PING.formatted("501 s") + pause.formatted(more));
 
-        RunComparison.Divergence divergence = compare(side(one), side(two));
+        RunComparison.Divergence divergence = RunComparison.compare(side(one), side(two));
 
         assertNotNull(divergence);
         assertNotNull(divergence.second());
@@ -100,7 +100,7 @@ class RunComparisonTest {
         Scenario one = Runs.scenario(Runs.GOSSIP_VARIANTS);
         Scenario two = Runs.scenario(Runs.GOSSIP_VARIANTS.replace("workload.fanout: 4", "workload.fanout: 6"));
 
-        RunComparison.Divergence divergence = compare(side(one), side(two));
+        RunComparison.Divergence divergence = RunComparison.compare(side(one), side(two));
         assertNotNull(divergence);
         assertEquals("fanout-4", divergence.variant());
         assertEquals(0, divergence.replication());
@@ -108,7 +108,8 @@ class RunComparisonTest {
 
     @Test
     void onlyReplicationsThatBothHaveAreCompared() {
-        assertNull(compare(side(Runs.scenario(Runs.GOSSIP)), side(Runs.scenario(Runs.GOSSIP, "replications=1"))));
+        assertNull(RunComparison.compare(
+                side(Runs.scenario(Runs.GOSSIP)), side(Runs.scenario(Runs.GOSSIP, "replications=1"))));
     }
 
     /** Finds the first difference the long way, from whole traces. */
@@ -120,7 +121,7 @@ class RunComparisonTest {
             i++;
         }
 
-        RunComparison.Divergence divergence = compare(side(one), side(two));
+        RunComparison.Divergence divergence = RunComparison.compare(side(one), side(two));
         assertNotNull(divergence);
         assertEquals(mine.subList(Math.max(0, i - 3), i), divergence.common());
         assertEquals(i < mine.size() ? mine.get(i) : null, divergence.first());
@@ -152,9 +153,5 @@ class RunComparisonTest {
                 (completed, total, done) -> {},
                 new CancellationToken());
         return events;
-    }
-
-    private static RunComparison.Divergence compare(RunComparison.Side one, RunComparison.Side two) {
-        return RunComparison.compare(one, two, events -> {});
     }
 }
