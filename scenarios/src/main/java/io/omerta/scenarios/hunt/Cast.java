@@ -61,7 +61,7 @@ final class Cast implements MessageWatch {
                             IntStream.range(0, FEW_NODES).boxed())
                     .distinct()
                     .limit(PARTS.size())
-                    .map(node -> HuntSpace.id(nodes, node))
+                    .map(nodes::id)
                     .toList();
         }
         return PART.matcher(text).replaceAll(part -> members.get(Integer.parseInt(part.group(1))));

@@ -142,7 +142,7 @@ final class HuntSpace {
         long busyNanos = busyNanos(mesh, wholeNanos);
         boolean isMetered = mesh.workload() instanceof SessionsSpec ofSessions && ofSessions.isMetered();
         RandomFaults.Times useful = new RandomFaults.Times(
-                mesh.workload() instanceof SessionsSpec ? TimeUnit.NANOSECONDS.toMillis(busyNanos) : 0,
+                TimeUnit.NANOSECONDS.toMillis(busyNanos),
                 TimeUnit.NANOSECONDS.toMillis(wholeNanos),
                 TimeUnit.NANOSECONDS.toMillis(isMetered ? LONGEST_NANOS : wholeNanos),
                 moments);
@@ -253,20 +253,14 @@ final class HuntSpace {
 
     private static List<String> nodes(NetworkModel.Nodes nodes) {
         return IntStream.range(0, Math.min(MOST_NODES, nodes.count()))
-                .mapToObj(node -> id(nodes, node))
+                .mapToObj(nodes::id)
                 .toList();
     }
 
-    static String id(NetworkModel.Nodes nodes, int node) {
-        return nodes instanceof NetworkModel.Listed listed
-                ? listed.members().get(node).id()
-                : "node_" + node;
-    }
-
-    /** Until when something begins by itself. */
+    /** Until when sessions begin by themselves; 0 in other workloads. */
     private static long busyNanos(Subject.Mesh mesh, long wholeNanos) {
         if (!(mesh.workload() instanceof SessionsSpec sessions)) {
-            return wholeNanos;
+            return 0;
         }
         long last = sessions.arrivals().sessions() * sessions.arrivals().intervalNanos();
         for (SessionsSpec.Lock lock : sessions.locks()) {

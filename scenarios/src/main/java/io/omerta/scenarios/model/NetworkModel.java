@@ -50,10 +50,18 @@ public record NetworkModel(
     public sealed interface Nodes {
         /** Number of nodes. */
         int count();
+
+        /** The name of a node that there is. */
+        String id(int node);
     }
 
     /** Nodes named node_0, node_1 ..., given regions and access types by the shares of the preset. */
-    public record Counted(int count) implements Nodes {}
+    public record Counted(int count) implements Nodes {
+        @Override
+        public String id(int node) {
+            return "node_" + node;
+        }
+    }
 
     /** Nodes named one by one. */
     public record Listed(List<NodePlacement> members) implements Nodes {
@@ -64,6 +72,11 @@ public record NetworkModel(
         @Override
         public int count() {
             return members.size();
+        }
+
+        @Override
+        public String id(int node) {
+            return members.get(node).id();
         }
     }
 }

@@ -19,13 +19,6 @@ record NodeIds(NetworkModel.Nodes nodes) {
         if (node < 0 || node >= nodes.count()) {
             return "null";
         }
-        return "\"" + text(node) + "\"";
-    }
-
-    /** The name of a node that there is. */
-    String text(int node) {
-        return nodes instanceof NetworkModel.Listed listed
-                ? listed.members().get(node).id()
-                : "node_" + node;
+        return "\"" + nodes.id(node) + "\"";
     }
 }

@@ -63,7 +63,6 @@ public final class ReplicationView {
                 new ScenarioModel(drawn, seed, new PrimitiveKernel(drawn.queue()), AgentServices.recorded(scenario));
         MeshModel watched = (MeshModel) model.model();
         Network network = watched.network();
-        NodeIds ids = new NodeIds(mesh.network().nodes());
         List<Region> regions = network.population().preset().regions();
         Recording recording = new Recording(
                 new Recording.Stage(
@@ -74,7 +73,9 @@ public final class ReplicationView {
                         IntStream.range(0, network.nodes())
                                 .map(network.population()::regionOf)
                                 .toArray(),
-                        IntStream.range(0, network.nodes()).mapToObj(ids::text).toList()),
+                        IntStream.range(0, network.nodes())
+                                .mapToObj(mesh.network().nodes()::id)
+                                .toList()),
                 stretch);
         mesh.faults()
                 .forEach(fault -> recording.mark(new Recording.Mark(

@@ -5,7 +5,6 @@ import io.omerta.reports.view.Recording;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -54,7 +53,7 @@ final class SeenViolations {
     private long lastStep(String text) {
         return SESSION.matcher(text)
                 .results()
-                .map(named -> Hash.of(HexFormat.of().parseHex(named.group(1))))
+                .map(named -> Hash.ofHex(named.group(1)))
                 .mapToLong(session -> lastSteps.getOrDefault(session, Long.MAX_VALUE))
                 .min()
                 .orElse(Long.MAX_VALUE);
