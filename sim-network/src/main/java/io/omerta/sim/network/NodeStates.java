@@ -172,7 +172,9 @@ final class NodeStates {
 
     void pause(int node) {
         conditions.trouble(node);
-        pauses[node]++;
+        if (pauses[node]++ == 0) {
+            lifecycles.forEach(lifecycle -> lifecycle.onPause(node));
+        }
     }
 
     void resume(int node) {
@@ -180,6 +182,7 @@ final class NodeStates {
         if (--pauses[node] > 0) {
             return;
         }
+        lifecycles.forEach(lifecycle -> lifecycle.onResume(node));
         if (restarting.get(node)) {
             restarting.clear(node);
             lifecycles.forEach(lifecycle -> lifecycle.onRestart(node));

@@ -11,12 +11,12 @@ import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.stats.Tally;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
 
 /** When the honest peers learn that somebody has contradicted himself, from the lock on by which he did. */
@@ -73,32 +73,38 @@ final class ProofSpread implements StepWatcher {
     }
 
     /**
-     * @param honestPeers how many there are
+     * @param honest whether a node has been so to the end; one that has lost its disk has lost its proofs
+     * @param honestPeers how many have
      * @param seesLocks whether there are locks of version 1, of which alone it is known what is served under them
      */
-    List<Observation> observations(int honestPeers, boolean seesLocks) {
+    List<Observation> observations(IntPredicate honest, int honestPeers, boolean seesLocks) {
+        Map<PeerId, List<Long>> heldNanos = new LinkedHashMap<>();
+        learntNanos.forEach((culprit, learnt) -> heldNanos.put(
+                culprit,
+                learnt.keySet().stream().filter(honest::test).map(learnt::get).toList()));
         Tally informed = new Tally();
         Tally detection = new Tally();
         Tally spread = new Tally();
         learntNanos.forEach((culprit, learnt) -> {
-            List<Long> times = List.copyOf(learnt.values());
-            informed.add((double) times.size() / honestPeers);
+            long first = learnt.values().iterator().next();
+            List<Long> times = heldNanos.getOrDefault(culprit, List.of());
+            if (honestPeers > 0) {
+                informed.add((double) times.size() / honestPeers);
+            }
             Locks served = locks.get(culprit);
             if (served != null && served.servedNanos().size() > 1) {
-                detection.add((times.get(0) - served.servedNanos().get(1)) / NANOS_PER_SECOND);
+                detection.add((first - served.servedNanos().get(1)) / NANOS_PER_SECOND);
             }
             int most = (int) Math.ceil(MOST * honestPeers);
-            if (times.size() >= most) {
-                spread.add((times.get(most - 1) - times.get(0)) / NANOS_PER_SECOND);
+            if (most > 0 && times.size() >= most) {
+                spread.add((times.get(most - 1) - first) / NANOS_PER_SECOND);
             }
         });
         long missing = 0;
         for (Map.Entry<PeerId, Locks> entry : locks.entrySet()) {
             if (entry.getValue().micros() > creditMicros.applyAsLong(entry.getKey())) {
                 missing += honestPeers
-                        - learntNanos
-                                .getOrDefault(entry.getKey(), Collections.emptyMap())
-                                .size();
+                        - heldNanos.getOrDefault(entry.getKey(), List.of()).size();
             }
         }
         return List.of(

@@ -4,6 +4,7 @@ import io.omerta.protocol.language.tree.TransactionId;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.session.check.AuthorizedLock;
 import io.omerta.sim.network.session.check.Conservation;
 import io.omerta.sim.network.session.check.DeclaredProperties;
@@ -29,6 +30,8 @@ import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What must hold of all sessions, whoever attacks them: the one place that lists it. */
@@ -47,7 +50,9 @@ final class SessionProperties {
             @Nullable Recovery recovery,
             SessionPopulation population,
             SessionEconomy economy,
-            @Nullable PaidInBooks paid) {
+            @Nullable PaidInBooks paid,
+            IntPredicate honest) {
+        Predicate<PeerId> isFaulty = peer -> population.address(peer).stream().anyMatch(honest.negate());
         Identities identities = population.identities();
         DeclaredProperties declared = new DeclaredProperties(
                 running(spec),
@@ -72,7 +77,7 @@ final class SessionProperties {
                 metered.add(progress);
             }
             if (!spec.wire().isNone()) {
-                metered.add(new TakenOnce());
+                metered.add(new TakenOnce(isFaulty));
             }
             checks = List.copyOf(metered);
             return;
@@ -94,7 +99,7 @@ final class SessionProperties {
             all.add(accusations);
         }
         if (!spec.wire().isNone()) {
-            all.add(new TakenOnce());
+            all.add(new TakenOnce(isFaulty));
         }
         progress = recovery == null ? null : new Progress(recovery, spec.reach(), bounds);
         if (progress != null) {

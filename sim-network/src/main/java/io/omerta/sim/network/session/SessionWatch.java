@@ -14,6 +14,7 @@ import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.NodeLifecycle;
+import io.omerta.sim.network.session.check.Absences;
 import io.omerta.sim.network.session.check.OnlyLiarsAccused;
 import io.omerta.sim.network.session.check.SessionBook;
 import io.omerta.sim.network.session.check.SessionCheck;
@@ -25,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ final class SessionWatch implements NodeLifecycle {
     private final SessionBook book;
 
     /** The machines of nodes that have lost their disks, which no check sees. */
-    private final SessionBook unchecked = new SessionBook(0);
+    private final SessionBook unchecked;
 
     private final SessionCheck[] checks;
     private final List<StepWatcher> counters;
@@ -77,6 +77,7 @@ final class SessionWatch implements NodeLifecycle {
             LongSupplier nowNanos) {
         this.population = population;
         this.book = new SessionBook(population.nodes());
+        this.unchecked = new SessionBook(book.absences());
         this.checks = properties.all().toArray(SessionCheck[]::new);
         this.counters = List.of(marks, locks, times, underWay);
         this.watchers = new ArrayList<>(counters);
@@ -320,18 +321,27 @@ final class SessionWatch implements NodeLifecycle {
         book.cameUp(node, nowNanos.getAsLong());
     }
 
+    @Override
+    public void onPause(int node) {
+        book.absences().set(node, Absences.Cause.PAUSE, true, nowNanos.getAsLong());
+    }
+
+    @Override
+    public void onResume(int node) {
+        book.absences().set(node, Absences.Cause.PAUSE, false, nowNanos.getAsLong());
+    }
+
+    /** The lid of a laptop is opened or closed. */
+    void lid(int node, boolean isOpen) {
+        book.absences().set(node, Absences.Cause.SLEEP, !isOpen, nowNanos.getAsLong());
+    }
+
     /**
      * The run is over: what remains to be said of it.
      *
      * @param horizonNanos until when it is known that nothing else happens
-     * @param isPaused whether a node is, so that its machines could not end
      */
-    void end(long horizonNanos, IntPredicate isPaused) {
-        for (int node = 0; node < honest.length; node++) {
-            if (isPaused.test(node)) {
-                book.wentDown(node, 0);
-            }
-        }
+    void end(long horizonNanos) {
         book.endAt(horizonNanos);
         for (SessionCheck check : checks) {
             check.ended(book);

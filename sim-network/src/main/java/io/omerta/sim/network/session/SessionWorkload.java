@@ -133,7 +133,7 @@ public final class SessionWorkload implements Workload {
                 ? new PaidInBooks(
                         population, whole, this::isHonest, spec.arrivals().hourlyRateMicros())
                 : null;
-        this.properties = new SessionProperties(spec, recovery, population, economy, paid);
+        this.properties = new SessionProperties(spec, recovery, population, economy, paid, this::isHonest);
         this.proofs = new ProofSpread(TimeUnit.MILLISECONDS.toNanos(WholePeers.ROUND_MILLIS), population::creditMicros);
         this.transitions = new TransitionCounts(spec.protocol().transactions());
         this.watch = new SessionWatch(population, properties, marks, owners, proofs, transitions, kernel::now);
@@ -238,7 +238,10 @@ public final class SessionWorkload implements Workload {
                                 metered.awakeHours(),
                                 streams.stream("sessions.lids", node),
                                 kernel.now(),
-                                isOpen -> reach.lid(node, isOpen))
+                                isOpen -> {
+                                    reach.lid(node, isOpen);
+                                    watch.lid(node, isOpen);
+                                })
                         : peers.create(node);
             }
 
@@ -379,7 +382,7 @@ public final class SessionWorkload implements Workload {
             observations.addAll(watch.faulty().observations());
         }
         if (spec.isOfWholePeers()) {
-            observations.addAll(proofs.observations(watch.honestNodes(), spec.runsVersion(1)));
+            observations.addAll(proofs.observations(watch::isHonest, watch.honestNodes(), spec.runsVersion(1)));
             observations.addAll(new Neighbourhoods(overlay, watch::isHonest).observations());
         }
         observations.addAll(properties.observations());
@@ -390,9 +393,7 @@ public final class SessionWorkload implements Workload {
         if (!ended) {
             ended = true;
             // Where nothing is left to happen, what has not ended never will.
-            watch.end(
-                    kernel.pending() == 0 ? EventKernel.MAX_TIME_NANOS : kernel.now(),
-                    node -> network.isUp(node) && !network.isAwake(node));
+            watch.end(kernel.pending() == 0 ? EventKernel.MAX_TIME_NANOS : kernel.now());
         }
     }
 

@@ -13,10 +13,13 @@ import java.util.concurrent.TimeUnit;
 /**
  * No lock outlives its timeouts: neither does a witness hold anything for it, nor does the consumer's chain (L2). If a
  * session came of it, or the witnesses could not be reached to release it, those of the session and its settlement count,
- * too; where nothing is settled, it may last for ever.
+ * too. Where nothing is settled, the lock of a session may last for ever, and one that nobody released is a violation.
  */
 public final class EscrowFreed implements SessionCheck {
     private record Lock(int node, Hash session, long sinceNanos) {}
+
+    private static final String UNRELEASED =
+            ": its witnesses did not release it, and it falls back only with \"until: settlement\"";
 
     private final Variable inSession = new Variable("in_session");
     private final SessionBounds bounds;
@@ -24,6 +27,7 @@ public final class EscrowFreed implements SessionCheck {
     private final WitnessHoldings holdings;
     private final Map<Hash, Lock> locks = new LinkedHashMap<>();
     private final Set<Hash> begun = new LinkedHashSet<>();
+    private final Set<Hash> unreleased = new LinkedHashSet<>();
     private final Findings findings = new Findings();
 
     /** @param epochMillis what clocks show at virtual time 0 */
@@ -54,20 +58,18 @@ public final class EscrowFreed implements SessionCheck {
 
     @Override
     public Interest interest(String transaction, ActorModel role) {
-        return Interest.arrivals(state -> isLeftToSettlement(state.name())).andSetting(List.of("in_session"));
+        return Interest.arrivals(state -> List.of("IN_SESSION", "UNRELEASED").contains(state.name()))
+                .andSetting(List.of("in_session"));
     }
 
     @Override
     public void stepped(SessionStep step) {
-        if (step.isArrival() && isLeftToSettlement(step.state())
+        if (step.isArrival() && step.state().equals("UNRELEASED")) {
+            (bounds.settles() ? begun : unreleased).add(step.key().session());
+        } else if (step.isArrival() && step.state().equals("IN_SESSION")
                 || inSession.isSetBy(step) && Value.Bool.TRUE.equals(inSession.in(step.machine()))) {
             begun.add(step.key().session());
         }
-    }
-
-    /** Whether the funds of a consumer that comes to a state are freed by settlement, or in its place by time. */
-    private boolean isLeftToSettlement(String state) {
-        return state.equals("IN_SESSION") || state.equals("UNRELEASED") && bounds.settles();
     }
 
     @Override
@@ -94,7 +96,8 @@ public final class EscrowFreed implements SessionCheck {
                 findings.expect(
                         false,
                         book.nowNanos(),
-                        () -> "the chain of node " + lock.node() + " still has a lock for " + lock.session());
+                        () -> "the chain of node " + lock.node() + " still has a lock for " + lock.session()
+                                + (unreleased.contains(lock.session()) ? UNRELEASED : ""));
             }
         }
         long nowMillis = epochMillis + TimeUnit.NANOSECONDS.toMillis(book.horizonNanos());

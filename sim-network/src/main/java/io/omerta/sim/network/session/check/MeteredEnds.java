@@ -3,14 +3,18 @@ package io.omerta.sim.network.session.check;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.machine.MachineView;
+import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Every machine of version 2 ends, whatever is lost: two hours after its lock's end nothing can be claimed any more, and an hour
  * later everybody has given up asking. Those who make a lock do so until nobody's signature is needed any more, a day at most, and
- * another day if that is true of the lock before it.
+ * another day if that is true of the lock before it. Time in which a machine's node was down, paused or asleep does not count.
  */
 public final class MeteredEnds implements SessionCheck {
     /** From the latest time that a lock names to the last timer that can follow from it. */
@@ -21,6 +25,9 @@ public final class MeteredEnds implements SessionCheck {
 
     private final long epochMillis;
     private final Findings findings = new Findings();
+
+    /** When locks end under which a provider has ended its machine; it claims under the hash alone. */
+    private final Map<Hash, Long> servedUntilNanos = new LinkedHashMap<>();
 
     /** @param epochMillis what clocks show when the run begins */
     public MeteredEnds(long epochMillis) {
@@ -50,19 +57,26 @@ public final class MeteredEnds implements SessionCheck {
     @Override
     public void ended(SessionBook book) {
         for (SessionBook.Entry entry : book.open()) {
-            // A lock that was shown to a witness is signed or given up, however long that takes: the next one waits for
-            // it.
-            boolean isMade = !entry.key().transaction().equals("00@2");
-            long endNanos = isMade ? endNanos(entry.machine()) : -1;
+            long endNanos = endNanos(entry);
             long latestNanos = endNanos < 0 ? entry.begunNanos() + WITHOUT_LOCK_NANOS : endNanos + CLAIMED_NANOS;
             findings.expect(
-                    entry.machine().state().idle()
-                            || book.isDown(entry.node())
-                            || book.nowNanos() <= latestNanos + book.downNanos(entry.node()),
+                    entry.machine().state().idle() && endNanos < 0
+                            || book.horizonNanos() - entry.absentNanos() <= latestNanos,
                     book.nowNanos(),
                     () -> "node " + entry.node() + ", " + entry.key() + " is still in "
                             + entry.machine().state().name());
         }
+    }
+
+    /** The end of the lock that bounds a machine; below 0 if none does. */
+    private long endNanos(SessionBook.Entry entry) {
+        SessionKey key = entry.key();
+        if (key.transaction().equals("00@2")) {
+            // A lock that a witness has seen is signed or given up, however long that takes: the next one waits for it.
+            return -1;
+        }
+        boolean claims = key.transaction().equals("02@2") && key.role().equals("Provider");
+        return claims ? servedUntilNanos.getOrDefault(key.session(), -1L) : endNanos(entry.machine());
     }
 
     /** When the lock of a machine ends, in virtual time; below 0 if it knows none. */
@@ -79,6 +93,9 @@ public final class MeteredEnds implements SessionCheck {
     public void stepped(SessionStep step) {
         if (step.machine().state().terminal()) {
             findings.expect(true, step.timeNanos(), () -> "");
+            if (step.isOf("01@2") && step.key().role().equals("Provider")) {
+                servedUntilNanos.put(step.key().session(), endNanos(step.machine()));
+            }
         }
     }
 }

@@ -25,6 +25,7 @@ public final class Progress implements SessionCheck {
 
     private final Map<Hash, Long> begun = new TreeMap<>();
     private final Findings findings = new Findings();
+    private int overslept;
 
     /** @param bounds say how long a session may take */
     public Progress(Recovery recovery, Reach reach, SessionBounds bounds) {
@@ -70,6 +71,10 @@ public final class Progress implements SessionCheck {
 
     @Override
     public String idle() {
+        if (overslept > 0) {
+            return overslept + " of " + ends.size()
+                    + " sessions did not come to their end, but laptops slept meanwhile";
+        }
         if (findings.checked() > 0) {
             return "";
         }
@@ -101,14 +106,17 @@ public final class Progress implements SessionCheck {
         return step.isOf(transaction) && step.enters("Consumer", state);
     }
 
-    /** Sessions that the end of the run has cut off say nothing. */
+    /** Sessions that the end of the run has cut off say nothing, nor do those that may have missed a sleeper. */
     @Override
     public void ended(SessionBook book) {
         ends.forEach((session, end) -> {
             long sinceNanos = begun.getOrDefault(session, 0L);
-            if (end != NOT_YET || isOver(session, sinceNanos, book)) {
+            boolean hasFailed = end == NOT_YET && isOver(session, sinceNanos, book);
+            if (hasFailed && book.absences().anybodySleptAfter(sinceNanos)) {
+                overslept++;
+            } else if (hasFailed || end != NOT_YET) {
                 findings.expect(
-                        end != NOT_YET,
+                        !hasFailed,
                         book.nowNanos(),
                         () -> session + ", which began at " + sinceNanos / 1_000_000_000
                                 + " s, has not come to its end");

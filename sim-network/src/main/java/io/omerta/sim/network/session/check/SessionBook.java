@@ -28,6 +28,7 @@ public final class SessionBook {
         private final SessionKey key;
         private final PeerId peer;
         private long begunNanos;
+        private long absentBeforeNanos;
         private @Nullable MachineView machine;
 
         /** Made when a property looks at it, and kept over the steps that nobody wants to see. */
@@ -95,6 +96,7 @@ public final class SessionBook {
                 Entry earlier = joined.entries.get(i);
                 if (earlier.node == node && earlier.key.equals(key)) {
                     begunNanos = earlier.begunNanos;
+                    absentBeforeNanos = earlier.absentBeforeNanos;
                     machine = earlier.machine;
                     joined.entries.set(i, this);
                     joined.byRole = null;
@@ -102,6 +104,7 @@ public final class SessionBook {
                 }
             }
             begunNanos = nowNanos;
+            absentBeforeNanos = absences.nanos(node, nowNanos);
             joined.add(this);
             return joined;
         }
@@ -119,6 +122,11 @@ public final class SessionBook {
             return begunNanos;
         }
 
+        /** How long it could not go on since it began, up to the horizon. */
+        long absentNanos() {
+            return downNanos(node) - absentBeforeNanos;
+        }
+
         /** As it is now, or was last outside its initial state. */
         public MachineView machine() {
             return Objects.requireNonNull(machine);
@@ -127,16 +135,18 @@ public final class SessionBook {
 
     private final Map<Name, Group> sessions = new LinkedHashMap<>();
     private final BitSet forgotten = new BitSet();
-    private final BitSet down = new BitSet();
-    private final long[] downSinceNanos;
-    private final long[] downNanos;
+    private final Absences absences;
     private long steps;
     private long nowNanos;
     private long horizonNanos;
 
     public SessionBook(int nodes) {
-        this.downSinceNanos = new long[nodes];
-        this.downNanos = new long[nodes];
+        this(new Absences(nodes));
+    }
+
+    /** For other machines of the same nodes. */
+    public SessionBook(Absences absences) {
+        this.absences = absences;
     }
 
     /** For the steps of one machine. It takes the place of the same machine from before a restart. */
@@ -225,24 +235,26 @@ public final class SessionBook {
         return nowNanos;
     }
 
+    public Absences absences() {
+        return absences;
+    }
+
     public void wentDown(int node, long timeNanos) {
-        down.set(node);
-        downSinceNanos[node] = timeNanos;
+        absences.set(node, Absences.Cause.CRASH, true, timeNanos);
     }
 
     public void cameUp(int node, long timeNanos) {
-        down.clear(node);
-        downNanos[node] += timeNanos - downSinceNanos[node];
+        absences.set(node, Absences.Cause.CRASH, false, timeNanos);
     }
 
     /** Whether a node is down now. */
     public boolean isDown(int node) {
-        return down.get(node);
+        return absences.holds(node, Absences.Cause.CRASH);
     }
 
-    /** How long a node was down in all, up to the horizon if it still is; its machines could not go on meanwhile. */
+    /** How long a node was down, paused or asleep in all, up to the horizon if it still is. */
     public long downNanos(int node) {
-        return downNanos[node] + (down.get(node) ? Math.max(0, horizonNanos - downSinceNanos[node]) : 0);
+        return absences.nanos(node, horizonNanos);
     }
 
     /** A node does not count from now on. */
@@ -276,8 +288,7 @@ public final class SessionBook {
     /** The machines that have not ended, and should have by some time after they began. */
     List<Entry> overdue(ToLongFunction<Entry> boundNanos) {
         return open().stream()
-                .filter(entry ->
-                        horizonNanos - entry.begunNanos - downNanos(entry.node) > boundNanos.applyAsLong(entry))
+                .filter(entry -> horizonNanos - entry.begunNanos - entry.absentNanos() > boundNanos.applyAsLong(entry))
                 .toList();
     }
 }

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Whoever sends a message once has it taken once, whatever somebody on the wire makes of it. Keeps every message, and is for
@@ -26,6 +27,17 @@ public final class TakenOnce implements SessionCheck {
     private final Map<Sent, Integer> untaken = new LinkedHashMap<>();
 
     private final Findings findings = new Findings();
+    private final Predicate<PeerId> isFaulty;
+
+    /** Among honest nodes. */
+    public TakenOnce() {
+        this(peer -> false);
+    }
+
+    /** @param isFaulty whether no check sees what a peer sends, which may be the same as often as it likes */
+    public TakenOnce(Predicate<PeerId> isFaulty) {
+        this.isFaulty = isFaulty;
+    }
 
     @Override
     public String id() {
@@ -50,7 +62,7 @@ public final class TakenOnce implements SessionCheck {
                 untaken.merge(new Sent(step.peer(), send.to(), session, send.body()), 1, Integer::sum);
             }
         }
-        if (step.input() instanceof MachineInput.Received received) {
+        if (step.input() instanceof MachineInput.Received received && !isFaulty.test(received.sender())) {
             boolean first = taken.add(new Taken(step.node(), step.key(), received.sender(), received.body()));
             int left =
                     untaken.merge(new Sent(received.sender(), step.peer(), session, received.body()), -1, Integer::sum);

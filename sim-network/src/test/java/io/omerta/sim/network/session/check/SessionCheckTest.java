@@ -314,6 +314,27 @@ class SessionCheckTest {
     }
 
     @Test
+    void aCrashWithinAPauseExcusesNothingTwice() {
+        Cases.believed(book, 1, 0, hash(7));
+        book.absences().set(1, Absences.Cause.PAUSE, true, SECOND);
+        book.wentDown(1, 2 * SECOND);
+        book.absences().set(1, Absences.Cause.PAUSE, false, 3 * SECOND);
+        book.cameUp(1, 4 * SECOND);
+        assertEquals(3 * SECOND, book.downNanos(1));
+    }
+
+    @Test
+    void anAbsenceBeforeAMachineBeganDoesNotExcuseIt() {
+        book.wentDown(1, 0);
+        book.cameUp(1, 5 * SECOND);
+        Cases.believed(book, 1, 5, hash(7));
+        EndsInTime check = new EndsInTime(BOUNDS);
+        book.endAt(BOUNDS.nanos(Cases.consumer()) + 6 * SECOND);
+        check.ended(book);
+        assertFound(check);
+    }
+
+    @Test
     void aLockThatIsNeverReleasedIsFound() {
         EscrowFreed check = new EscrowFreed(BOUNDS, 0);
         check.signed(funds(1, 0, "BALANCE_LOCK", 40));
