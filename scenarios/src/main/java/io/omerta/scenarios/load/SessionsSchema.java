@@ -238,7 +238,7 @@ final class SessionsSchema {
             "What is done with messages that others have sent: they are sent again as they were (replay), to others"
                     + " (redirect), with a new number (renumber) or as of another session (transplant), changed in one bit"
                     + " (alter), cut off (truncate), with bytes behind them (extend); or bytes are sent that nobody sent"
-                    + " (noise).");
+                    + " (noise). A way that is named twice is taken twice as often.");
     private static final Key<Double> SHARE = Key.withDefault(
             "share", ProbabilitySchema.share(), "0.2", "Share of the messages beside which a tampered one is sent.");
     private static final Key<NetworkAttacker.Plan> WIRE = Key.optional(

@@ -347,6 +347,12 @@ class SessionFindingsTest {
     }
 
     @Test
+    void aWayOfTamperingMayBeNamedTwice() {
+        RunOutcome run = run(1, LOCK, "workload.wire={ways: [replay, replay, noise], share: 1}");
+        assertEquals(2.0 / 3, metric(run, "wire.replay") / metric(run, "wire.messages"), 0.1);
+    }
+
+    @Test
     void chainsOfWholePeersAreMeasuredAsTheyAreNow() {
         String[] current = {LOCK, "workload.knowledge=current", "duration=1 s"};
         double atFirst = metric(run(2, current), "chains.longest");

@@ -72,6 +72,7 @@ final class SessionOwners {
     private final Set<Hash> allocated = new LinkedHashSet<>();
     private final Set<Hash> ended = new LinkedHashSet<>();
     private final Set<Hash> closed = new LinkedHashSet<>();
+    private final WithheldFunds withheld;
     private long salts;
 
     SessionOwners(
@@ -89,6 +90,7 @@ final class SessionOwners {
         this.machines = machines;
         this.nowMillis = nowMillis;
         this.commands = commands;
+        this.withheld = new WithheldFunds(spec.metered(), nowMillis);
     }
 
     /** From now on a node is not one of these owners' but another's. */
@@ -111,9 +113,17 @@ final class SessionOwners {
         return economy.incomeMicros(population.peer(consumer)) - boundMicros.getOrDefault(consumer, 0L);
     }
 
-    /** Whether a consumer has an amount that none of its locks may take. */
+    /** Whether a consumer has an amount that none of its locks may take, and its node can lock it now. */
     boolean canAfford(int consumer, long amountMicros) {
-        return amountMicros <= freeMicros(consumer);
+        long besidesMicros = isOfVersion2() ? withheld.micros(consumer) + withheld.chargeMicros() : 0;
+        return amountMicros <= freeMicros(consumer) - besidesMicros;
+    }
+
+    /** Whether the sessions are that begin now. */
+    private boolean isOfVersion2() {
+        long sinceMillis = nowMillis.getAsLong() - SessionPopulation.EPOCH_MILLIS;
+        return spec.isMetered()
+                && sinceMillis >= TimeUnit.NANOSECONDS.toMillis(spec.metered().fromNanos());
     }
 
     /** A consumer begins a session with a provider; gives its id. */
@@ -122,10 +132,7 @@ final class SessionOwners {
                 ByteString.of(ByteBuffer.allocate(Long.BYTES).putLong(++salts).array());
         Hash session = SessionId.of(
                 population.peer(consumer), salt, population.identities().hasher());
-        long sinceMillis = nowMillis.getAsLong() - SessionPopulation.EPOCH_MILLIS;
-        if (spec.isMetered()
-                && sinceMillis >= TimeUnit.NANOSECONDS.toMillis(spec.metered().fromNanos())) {
-
+        if (isOfVersion2()) {
             trigger(
                     consumer,
                     new SessionKey(ESCROW + "@2", session, "Consumer"),
@@ -174,14 +181,16 @@ final class SessionOwners {
                     economy.settled(settlement);
                 }
             }
-            case "00@2.Consumer.FAILED", "00@2.Consumer.ABANDONED" -> free(node, key.session(), 0);
-            case "02@2.Consumer.PAID", "02@2.Consumer.UNCLOSED" -> free(
+            case "00@2.Consumer.FAILED" -> neverLocks(node, key);
+            case "00@2.Consumer.ABANDONED" -> close(node, key.session(), 0);
+            case "02@2.Consumer.PAID", "02@2.Consumer.UNCLOSED" -> close(
                     node, key.session(), SessionPayment.micros(machine));
             case "02@2.Provider.CLOSED" -> {
                 if (Variables.of(machine, "closing") instanceof Struct closing
                         && closing.get("total") instanceof Value.Int total
                         && closed.add(key.session())) {
                     economy.paid(node, key.session(), total.value());
+                    withheld.received(node, total.value());
                 }
             }
             case "01@2.Provider.STARTING" -> {
@@ -225,6 +234,15 @@ final class SessionOwners {
         @Nullable Long micros = wanted.remove(session);
         if (micros != null) {
             boundMicros.merge(consumer, costMicros - micros, Long::sum);
+        }
+    }
+
+    /** The same in version 2, where they are not at once. */
+    private void close(int consumer, Hash session, long costMicros) {
+        @Nullable Long micros = wanted.get(session);
+        if (micros != null) {
+            withheld.closed(consumer, micros - costMicros);
+            free(consumer, session, costMicros);
         }
     }
 
@@ -290,9 +308,16 @@ final class SessionOwners {
         return List.of(LOCK, MONEY_LOCK, "pay").contains(command.trigger());
     }
 
-    /** A consumer's node has not taken the command for a lock. */
-    void neverLocks(int consumer, Hash session) {
-        free(consumer, session, 0);
+    /** A consumer's node has not taken the command for a lock, or has signed nothing. */
+    void neverLocks(int consumer, SessionKey key) {
+        if (isCharged(key) && wanted.containsKey(key.session())) {
+            withheld.refund(consumer);
+        }
+        free(consumer, key.session(), 0);
+    }
+
+    private static boolean isCharged(SessionKey lock) {
+        return !lock.transaction().equals(ESCROW);
     }
 
     /** Gives a node a command; what a lock asks for is bound from now on. */
@@ -300,6 +325,9 @@ final class SessionOwners {
         if (locks(command) && command.arguments().get(LOCK_AMOUNT) instanceof Value.Int amount) {
             boundMicros.merge(node, amount.value(), Long::sum);
             wanted.put(command.session().session(), amount.value());
+            if (isCharged(command.session())) {
+                withheld.charge(node);
+            }
             marks.begun();
         }
         commands.give(node, command, delayNanos);

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** When each session came how far, as its honest consumer and provider saw it. */
 final class SessionTimes implements StepWatcher {
@@ -18,11 +19,16 @@ final class SessionTimes implements StepWatcher {
     private static final int PROVIDER = 1;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** A column of times: when the machine of a role came into a state, in one version of the protocol or the other. */
-    private record Milestone(String column, String transaction, String role, String state, String stateOfVersion2) {
-        boolean isReached(SessionStep step) {
-            return (state.equals("SETTLED") ? step.settles(role) : step.enters(role, state) && step.isOf(transaction))
-                    || step.enters(role, stateOfVersion2) && step.isOf(transaction + "@2");
+    /** A column of times. */
+    private record Milestone(String column, Predicate<SessionStep> isReached) {
+        /** When the machine of a role came into a state, in one version of the protocol or the other. */
+        Milestone(String column, String transaction, String role, String state, String stateOfVersion2) {
+            this(
+                    column,
+                    step -> (state.equals("SETTLED")
+                                    ? step.settles(role)
+                                    : step.enters(role, state) && step.isOf(transaction))
+                            || step.enters(role, stateOfVersion2) && step.isOf(transaction + "@2"));
         }
     }
 
@@ -33,7 +39,7 @@ final class SessionTimes implements StepWatcher {
             new Milestone("settled_s", "02", "Consumer", "SETTLED", "PAID"),
             new Milestone("paid_s", "02", "Provider", "SETTLED", "CLOSED"),
             new Milestone("released_s", "00", "Consumer", "RELEASED", "ABANDONED"),
-            new Milestone("failed_s", "00", "Consumer", "FAILED", "FAILED"));
+            new Milestone("failed_s", SessionStep::failsLock));
 
     private final Map<Hash, double[]> sessions = new LinkedHashMap<>();
 
@@ -58,7 +64,7 @@ final class SessionTimes implements StepWatcher {
         row[party] = step.node();
         for (int i = 0; i < MILESTONES.size(); i++) {
             Milestone milestone = MILESTONES.get(i);
-            if (milestone.isReached(step)) {
+            if (milestone.isReached().test(step)) {
                 row[2 + i] = step.timeNanos() / NANOS_PER_SECOND;
             }
         }

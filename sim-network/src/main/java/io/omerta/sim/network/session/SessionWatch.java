@@ -51,6 +51,7 @@ final class SessionWatch implements NodeLifecycle {
     private final OnlyLiarsAccused accusations;
     private final ProofSpread proofs;
     private final LockTimes locks = new LockTimes();
+    private final LockFailures failures = new LockFailures();
     private final SessionTimes times = new SessionTimes();
     private final SessionsUnderWay underWay = new SessionsUnderWay();
     private final Refusals refusals = new Refusals();
@@ -79,7 +80,7 @@ final class SessionWatch implements NodeLifecycle {
         this.book = new SessionBook(population.nodes());
         this.unchecked = new SessionBook(book.absences());
         this.checks = properties.all().toArray(SessionCheck[]::new);
-        this.counters = List.of(marks, locks, times, underWay);
+        this.counters = List.of(marks, locks, failures, times, underWay);
         this.watchers = new ArrayList<>(counters);
         this.watchers.add(proofs);
         this.watchers.addAll(properties.all());
@@ -163,6 +164,10 @@ final class SessionWatch implements NodeLifecycle {
 
     LockTimes locks() {
         return locks;
+    }
+
+    LockFailures failures() {
+        return failures;
     }
 
     Refusals refusals() {

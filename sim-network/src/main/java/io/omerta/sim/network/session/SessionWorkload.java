@@ -206,7 +206,7 @@ public final class SessionWorkload implements Workload {
         @Override
         public void onCommandLost(long timeNanos, int node, Input.Command command) {
             if (SessionCommand.of(command) instanceof SessionCommand.Trigger trigger && SessionOwners.locks(trigger)) {
-                owners.neverLocks(node, trigger.session().session());
+                owners.neverLocks(node, trigger.session());
                 if (job != null) {
                     job.neverLocks(trigger.session().session());
                 }
@@ -405,7 +405,8 @@ public final class SessionWorkload implements Workload {
     @Override
     public List<Panel> panels() {
         Panel underWay = watch.underWay().panel(kernel.now());
-        return job == null ? List.of(underWay) : List.of(job.panel(), underWay);
+        Panel failures = watch.failures().panel();
+        return job == null ? List.of(underWay, failures) : List.of(job.panel(), underWay, failures);
     }
 
     @Override

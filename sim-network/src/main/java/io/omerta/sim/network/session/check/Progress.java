@@ -24,6 +24,7 @@ public final class Progress implements SessionCheck {
     private final Map<Hash, Long> ends = new TreeMap<>();
 
     private final Map<Hash, Long> begun = new TreeMap<>();
+    private final Map<Hash, String> failures = new TreeMap<>();
     private final Findings findings = new Findings();
     private int overslept;
 
@@ -96,6 +97,9 @@ public final class Progress implements SessionCheck {
                     case ATTESTATION -> isIn(step, "01", "SESSION_ENDED") || isIn(step, "01@2", "ENDED");
                     case SETTLEMENT -> step.settles("Consumer") || isIn(step, "02@2", "PAID");
                 };
+        if (step.failsLock()) {
+            failures.put(step.key().session(), ": " + step.lockFailure());
+        }
         if (isEnd) {
             ends.computeIfPresent(
                     step.key().session(), (session, end) -> end == NOT_YET ? (Long) step.timeNanos() : end);
@@ -118,8 +122,8 @@ public final class Progress implements SessionCheck {
                 findings.expect(
                         !hasFailed,
                         book.nowNanos(),
-                        () -> session + ", which began at " + sinceNanos / 1_000_000_000
-                                + " s, has not come to its end");
+                        () -> session + ", which began at " + sinceNanos / 1_000_000_000 + " s, has not come to its end"
+                                + failures.getOrDefault(session, ""));
             }
         });
     }

@@ -10,10 +10,12 @@ import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,8 @@ public record SessionStep(
         Step step,
         @Nullable MachineView before,
         Supplier<Map<String, List<Instance>>> session) {
+    private static final int REASON_CHARACTERS_MAX = 100;
+
     /** The message in which witnesses tell what they have decided. */
     public static final String LOCK_RESULT = "LOCK_RESULT_FOR_SIGNATURE";
 
@@ -93,6 +97,32 @@ public record SessionStep(
     /** Whether a party of version 1 has recorded the settlement for good by this step, gladly or not. */
     public boolean settles(String role) {
         return isOf("02") && (enters(role, "SETTLED") || enters(role, "SETTLED_UNDER_PROTEST"));
+    }
+
+    /** Whether its consumer gives a lock up by this step: it was not made, came too late, or could not be released. */
+    public boolean failsLock() {
+        return isOf("00") && (enters("Consumer", "FAILED") || enters("Consumer", "UNRELEASED"))
+                || isOf("00@2")
+                        && (enters("Consumer", "FAILED")
+                                || enters("Consumer", "ABANDONED")
+                                || enters("Consumer", "UNWANTED"));
+    }
+
+    /** Why it does, in words. */
+    public String lockFailure() {
+        if (!(Variables.of(machine(), isOf("00") ? "reject_reason" : "reason") instanceof Text reason)) {
+            return switch (state()) {
+                case "ABANDONED" -> "the witnesses did not sign";
+                case "UNWANTED" -> "signed when the offer had expired";
+                default -> state();
+            };
+        }
+        return reason.text()
+                .codePoints()
+                .filter(character -> !Character.isISOControl(character))
+                .limit(REASON_CHARACTERS_MAX)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
     }
 
     public boolean isOf(String transaction) {

@@ -6,6 +6,7 @@ import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.stats.Observation;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public final class NetworkAttacker implements Eavesdropper {
     /**
      * What an attacker does.
      *
-     * @param ways each as often as the others
+     * @param ways each as often as the others; one that is named twice, twice as often
      * @param share of the messages that it adds one to
      */
     public record Plan(List<Tampering> ways, double share) {
@@ -138,7 +139,7 @@ public final class NetworkAttacker implements Eavesdropper {
                 "messages that somebody on the wire sent",
                 "",
                 Arrays.stream(sent).sum()));
-        for (Tampering way : plan.ways()) {
+        for (Tampering way : new LinkedHashSet<>(plan.ways())) {
             observations.add(new Observation(
                     "wire." + way.name().toLowerCase(Locale.ROOT), way.label(), "", sent[way.ordinal()]));
         }
