@@ -79,6 +79,16 @@ class AgentFailuresTest {
     }
 
     @Test
+    void aRecordingInWhichNoModelWasAskedIsReplayed() {
+        String record = "agents.conversations={mode: record, cassette: '" + folder.resolve("none.jsonl") + "'}";
+        String honest = "agents.members[0].decides={type: honest, sessions: 1, amount: 5 cr}";
+        assertEquals(0, run(record, honest, "expect=[]"), transcript::err);
+
+        String latest = folder.resolve("out/latest").toString();
+        assertEquals(0, Omerta.run(transcript.terminal(), "replay", latest), transcript::err);
+    }
+
+    @Test
     void aLineOfACassetteThatWasChangedIsNamed() throws IOException {
         Path cassette = folder.resolve("changed.jsonl");
         String line = Files.readAllLines(Path.of("../scenarios/agents/consumer.cassette.jsonl"))

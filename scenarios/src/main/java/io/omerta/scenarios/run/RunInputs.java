@@ -131,12 +131,11 @@ final class RunInputs {
         return free;
     }
 
-    /** Copies what the run itself has written: recorded answers. */
+    /** Copies what the run itself has written: recorded answers, or that no model was asked. */
     void keepRecordings() throws IOException {
         for (Map.Entry<String, Path> cassette : cassettes().entrySet()) {
-            if (Files.exists(cassette.getValue())) {
-                write(cassette.getKey(), Files.readAllBytes(cassette.getValue()));
-            }
+            Path file = cassette.getValue();
+            write(cassette.getKey(), Files.exists(file) ? Files.readAllBytes(file) : new byte[0]);
         }
     }
 
