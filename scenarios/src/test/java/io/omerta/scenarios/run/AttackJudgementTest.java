@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run;
 
+import static io.omerta.scenarios.run.Runs.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -130,12 +131,5 @@ class AttackJudgementTest {
 
     private static RunOutcome run(String... overrides) {
         return Runs.run(Runs.scenario(SILENCE, overrides));
-    }
-
-    private static Verdict verdict(RunOutcome outcome, String id) {
-        return outcome.result().verdicts().stream()
-                .filter(verdict -> verdict.id().equals(id))
-                .findFirst()
-                .orElseThrow();
     }
 }

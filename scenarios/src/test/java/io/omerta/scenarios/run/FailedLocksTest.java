@@ -103,13 +103,8 @@ final class FailedLocksTest {
 
     @Test
     void progressNamesTheReason() {
-        Verdict progress = run("then={after: 0 s, sessions: 1}", "workload.parameters={OFFER_TIMEOUT: 1 ms}")
-                .result()
-                .verdicts()
-                .stream()
-                .filter(verdict -> verdict.id().equals("progress"))
-                .findFirst()
-                .orElseThrow();
+        Verdict progress = Runs.verdict(
+                run("then={after: 0 s, sessions: 1}", "workload.parameters={OFFER_TIMEOUT: 1 ms}"), "progress");
         assertTrue(progress.measured().endsWith("its end: the provider does not answer"), progress::toString);
     }
 }

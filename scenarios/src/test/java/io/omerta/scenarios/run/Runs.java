@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.Verdict;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -46,6 +47,13 @@ public final class Runs {
                 .metrics()
                 .forEach(metric -> seen.put(metric.name(), metric.estimate().value()));
         return seen;
+    }
+
+    static Verdict verdict(RunOutcome outcome, String id) {
+        return outcome.result().verdicts().stream()
+                .filter(verdict -> verdict.id().equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The estimates of a scenario in which everything must hold. */

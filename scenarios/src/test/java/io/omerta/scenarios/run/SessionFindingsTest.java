@@ -1,12 +1,12 @@
 package io.omerta.scenarios.run;
 
+import static io.omerta.scenarios.run.Runs.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Outcome;
-import io.omerta.sim.record.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,13 +26,6 @@ class SessionFindingsTest {
                 + ", loss: off, overlay: {type: complete}}\n"
                 + "workload: {type: sessions}\n";
         return Runs.run(Runs.scenario(text, settings));
-    }
-
-    private static Verdict verdict(RunOutcome run, String id) {
-        return run.result().verdicts().stream()
-                .filter(verdict -> verdict.id().equals(id))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static void assertOutcome(Outcome expected, RunOutcome run, String id) {

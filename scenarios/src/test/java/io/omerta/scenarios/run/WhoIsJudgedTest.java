@@ -23,10 +23,7 @@ final class WhoIsJudgedTest {
             """;
 
     private static Verdict verdict(String id, String... overrides) {
-        return Runs.run(Runs.scenario(ONE_LOCK, overrides)).result().verdicts().stream()
-                .filter(verdict -> verdict.id().equals(id))
-                .findFirst()
-                .orElseThrow();
+        return Runs.verdict(Runs.run(Runs.scenario(ONE_LOCK, overrides)), id);
     }
 
     private static void assertOutcome(Outcome expected, Verdict verdict) {

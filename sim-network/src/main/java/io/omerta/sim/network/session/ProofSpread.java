@@ -11,6 +11,7 @@ import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.stats.Tally;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,22 +73,24 @@ final class ProofSpread implements StepWatcher {
         learntNanos.computeIfAbsent(culprit, peer -> new LinkedHashMap<>()).putIfAbsent(node, timeNanos);
     }
 
+    /** When those learnt of a culprit who are honest in the end, in order. */
+    private List<Long> heldNanos(PeerId culprit, IntPredicate honest) {
+        Map<Integer, Long> learnt = learntNanos.getOrDefault(culprit, Collections.emptyMap());
+        return learnt.keySet().stream().filter(honest::test).map(learnt::get).toList();
+    }
+
     /**
      * @param honest whether a node has been so to the end; one that has lost its disk has lost its proofs
      * @param honestPeers how many have
      * @param seesLocks whether there are locks of version 1, of which alone it is known what is served under them
      */
     List<Observation> observations(IntPredicate honest, int honestPeers, boolean seesLocks) {
-        Map<PeerId, List<Long>> heldNanos = new LinkedHashMap<>();
-        learntNanos.forEach((culprit, learnt) -> heldNanos.put(
-                culprit,
-                learnt.keySet().stream().filter(honest::test).map(learnt::get).toList()));
         Tally informed = new Tally();
         Tally detection = new Tally();
         Tally spread = new Tally();
         learntNanos.forEach((culprit, learnt) -> {
             long first = learnt.values().iterator().next();
-            List<Long> times = heldNanos.getOrDefault(culprit, List.of());
+            List<Long> times = heldNanos(culprit, honest);
             if (honestPeers > 0) {
                 informed.add((double) times.size() / honestPeers);
             }
@@ -103,8 +106,7 @@ final class ProofSpread implements StepWatcher {
         long missing = 0;
         for (Map.Entry<PeerId, Locks> entry : locks.entrySet()) {
             if (entry.getValue().micros() > creditMicros.applyAsLong(entry.getKey())) {
-                missing += honestPeers
-                        - heldNanos.getOrDefault(entry.getKey(), List.of()).size();
+                missing += honestPeers - heldNanos(entry.getKey(), honest).size();
             }
         }
         return List.of(

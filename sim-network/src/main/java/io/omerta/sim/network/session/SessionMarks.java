@@ -55,9 +55,9 @@ final class SessionMarks implements StepWatcher {
         if (!step.isArrival()) {
             return;
         }
+        failed += step.failsLock() ? 1 : 0;
         if (step.isOf("00@2")) {
             locked += step.enters("Consumer", "LOCKED") ? 1 : 0;
-            failed += step.failsLock() ? 1 : 0;
         } else if (step.isOf("01@2")) {
             if (step.enters("Provider", "RUNNING") || step.enters("Provider", "RUNNING_OUT")) {
                 served.add(step.key().session());
@@ -69,7 +69,6 @@ final class SessionMarks implements StepWatcher {
         } else if (step.isOf("00") && step.key().role().equals("Consumer")) {
             locked += step.enters("Consumer", "LOCKED") ? 1 : 0;
             released += step.enters("Consumer", "RELEASED") ? 1 : 0;
-            failed += step.failsLock() ? 1 : 0;
         } else if (step.isOf("00") && step.enters("Provider", "SERVICE_PHASE")) {
             served.add(step.key().session());
         } else if (step.isOf("01") && step.enters("Consumer", "SESSION_ENDED")) {

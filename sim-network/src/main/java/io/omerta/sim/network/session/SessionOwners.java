@@ -119,7 +119,7 @@ final class SessionOwners {
         return amountMicros <= freeMicros(consumer) - besidesMicros;
     }
 
-    /** Whether the sessions are that begin now. */
+    /** Whether a session that begins now is of version 2. */
     private boolean isOfVersion2() {
         long sinceMillis = nowMillis.getAsLong() - SessionPopulation.EPOCH_MILLIS;
         return spec.isMetered()
@@ -237,7 +237,7 @@ final class SessionOwners {
         }
     }
 
-    /** The same in version 2, where they are not at once. */
+    /** A lock of version 2 is over: what it did not cost can be spent again in an hour. */
     private void close(int consumer, Hash session, long costMicros) {
         @Nullable Long micros = wanted.get(session);
         if (micros != null) {

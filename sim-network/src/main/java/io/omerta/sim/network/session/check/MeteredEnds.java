@@ -60,7 +60,7 @@ public final class MeteredEnds implements SessionCheck {
             long endNanos = endNanos(entry);
             long latestNanos = endNanos < 0 ? entry.begunNanos() + WITHOUT_LOCK_NANOS : endNanos + CLAIMED_NANOS;
             findings.expect(
-                    entry.machine().state().idle() && endNanos < 0
+                    (entry.machine().state().idle() && endNanos < 0)
                             || book.horizonNanos() - entry.absentNanos() <= latestNanos,
                     book.nowNanos(),
                     () -> "node " + entry.node() + ", " + entry.key() + " is still in "

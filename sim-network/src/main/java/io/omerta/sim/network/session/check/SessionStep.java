@@ -101,11 +101,10 @@ public record SessionStep(
 
     /** Whether its consumer gives a lock up by this step: it was not made, came too late, or could not be released. */
     public boolean failsLock() {
-        return isOf("00") && (enters("Consumer", "FAILED") || enters("Consumer", "UNRELEASED"))
-                || isOf("00@2")
-                        && (enters("Consumer", "FAILED")
-                                || enters("Consumer", "ABANDONED")
-                                || enters("Consumer", "UNWANTED"));
+        if (isOf("00@2")) {
+            return enters("Consumer", "FAILED") || enters("Consumer", "ABANDONED") || enters("Consumer", "UNWANTED");
+        }
+        return isOf("00") && (enters("Consumer", "FAILED") || enters("Consumer", "UNRELEASED"));
     }
 
     /** Why it does, in words. */
