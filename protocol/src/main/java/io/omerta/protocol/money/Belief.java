@@ -138,6 +138,23 @@ public final class Belief {
         return Math.max(0, believedMicros(name, nowSeconds) - atRisk.getOrDefault(name, 0L));
     }
 
+    /**
+     * What an answer weighs to the question whether a lock counts. A yes is put at risk, so it weighs what is not at risk because of
+     * other locks; a no weighs all that its peer is believed for.
+     */
+    public long answerMicros(Hash lock, PeerId name, boolean isYes, long nowSeconds) {
+        long believed = believedMicros(name, nowSeconds);
+        if (!isYes) {
+            return believed;
+        }
+        long spare = spareMicros(name, nowSeconds);
+        long here = riskOf(lock)
+                .filter(risk -> risk.names().contains(name))
+                .map(Risk::knownMicros)
+                .orElse(0L);
+        return Math.min(believed, spare + here);
+    }
+
     /** What is left of the allowance for strangers whom this peer serves. */
     public long leftMicros(long nowSeconds) {
         expire(nowSeconds);
@@ -192,10 +209,7 @@ public final class Belief {
         }
     }
 
-    /**
-     * Puts an amount at risk with those who have vouched for the money behind a lock: until half of all that this peer believes
-     * have done so.
-     */
+    /** Puts an amount at risk with each of those who have vouched for the money behind a lock, as {@link #risk} does. */
     public void riskWith(Hash lock, long micros, Collection<PeerId> voices, long nowSeconds) {
         settle(lock, 0);
         if (micros > 0 && terms.has(MoneyRule.BOOK)) {
@@ -256,23 +270,26 @@ public final class Belief {
         return List.copyOf(risks.keySet());
     }
 
-    /** Those who are believed for anything, for most first. */
+    /**
+     * Those who are believed for anything, for most first. What is at risk with them does not matter: honest peers vouch for money and
+     * liars need not, so that only these would be left.
+     */
     public List<PeerId> mostBelieved(long nowSeconds) {
-        record Spare(PeerId name, long micros) implements Comparable<Spare> {
+        record Believed(PeerId name, long micros) implements Comparable<Believed> {
             @Override
-            public int compareTo(Spare other) {
+            public int compareTo(Believed other) {
                 return micros == other.micros ? name.compareTo(other.name) : Long.compare(other.micros, micros);
             }
         }
-        List<Spare> spares = new ArrayList<>(dealt.size());
+        List<Believed> all = new ArrayList<>(dealt.size());
         for (PeerId name : dealt.keySet()) {
-            long micros = spareMicros(name, nowSeconds);
+            long micros = believedMicros(name, nowSeconds);
             if (micros > 0) {
-                spares.add(new Spare(name, micros));
+                all.add(new Believed(name, micros));
             }
         }
-        Collections.sort(spares);
-        return spares.stream().map(Spare::name).toList();
+        Collections.sort(all);
+        return all.stream().map(Believed::name).toList();
     }
 
     /** What is at risk because of a lock; empty if nothing is. */

@@ -23,14 +23,14 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWei
     /** In those parts nobody weighs more than this or the median: one great partner that is gone must not block all findings. */
     private static final long SEAT_MICROS = 20_000_000;
 
-    /** Those whom a peer believes most, each for what is not at risk with it. */
+    /** Those whom a peer believes most. */
     public static Jury of(PeerId self, Belief belief, int companions, long nowSeconds) {
         Map<PeerId, Long> members = new LinkedHashMap<>();
         belief.mostBelieved(nowSeconds).stream()
                 .filter(name -> !name.equals(self))
                 .limit(MEMBERS_MAX)
                 .forEach(name ->
-                        members.put(name, Math.min(belief.spareMicros(name, nowSeconds), MoneyTerms.AMOUNT_MAX)));
+                        members.put(name, Math.min(belief.believedMicros(name, nowSeconds), MoneyTerms.AMOUNT_MAX)));
         return new Jury(members, companions, belief.terms().has(MoneyRule.WEIGHT));
     }
 

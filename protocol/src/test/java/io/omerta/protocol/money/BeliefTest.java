@@ -135,6 +135,15 @@ class BeliefTest {
     }
 
     @Test
+    void whatIsAtRiskWithSomebodyDoesNotCostItItsPlace() {
+        belief.deal(peer(1), 2, 0);
+        belief.deal(peer(2), 1, 0);
+        belief.riskWith(lock(1), 2, List.of(peer(1)), 0);
+        assertEquals(0, belief.spareMicros(peer(1), 0));
+        assertEquals(List.of(peer(1), peer(2)), belief.mostBelieved(0));
+    }
+
+    @Test
     void aLiarIsWorthNothingUntilItsUserWantsItAgain() {
         belief.deal(CONSUMER, CREDIT, 0);
         belief.exclude(CONSUMER);

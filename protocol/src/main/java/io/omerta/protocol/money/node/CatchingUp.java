@@ -17,10 +17,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +47,10 @@ final class CatchingUp {
     private final Hearing hearing;
     private final Inquiry inquiry;
     private final ToldBalances balances;
+
+    /** Whether the locks of the open question count with those who have answered; empty where one abstains. */
+    private final Map<PeerId, Map<Hash, Optional<Boolean>>> votes = new LinkedHashMap<>();
+
     private @Nullable Question asked;
     private List<PeerId> doubted = List.of();
     private long askedSeconds;
@@ -122,6 +126,7 @@ final class CatchingUp {
         tickedSeconds = now;
         if (asked != null && now - askedSeconds >= ANSWER_SECONDS) {
             asked = null;
+            countVotes();
             Jury jury = node.jury();
             Map<Hash, Word> adopted = inquiry.decide(jury);
             adopted.keySet().forEach(this::record);
@@ -166,6 +171,7 @@ final class CatchingUp {
                 .toList();
         asked = new Question(members, locks.stream().map(MoneyLock::id).toList(), accounts);
         askedSeconds = now;
+        votes.clear();
         return Optional.of(asked);
     }
 
@@ -184,15 +190,30 @@ final class CatchingUp {
     }
 
     /**
-     * Takes an answer. Of a lock that was asked about and has no word in it, it says that it does not stand.
+     * Takes an answer. Of a lock that was asked about and has no word in it, it says that it neither stands nor counts: a lock without
+     * money behind it is not even in the books.
      *
-     * @param sure locks of which the witness says whether they count
+     * @param counted whether locks count with the witness, as far as it is sure
      */
-    void hear(PeerId witness, Map<Hash, Word> words, Set<Hash> sure, Map<PeerId, ToldBalances.Balance> told) {
-        if (asked != null && asked.witnesses().contains(witness)) {
-            asked.locks().forEach(lock -> inquiry.hear(witness, lock, words.get(lock), sure.contains(lock)));
-            told.forEach((account, balance) -> balances.hear(witness, account, balance));
+    void hear(
+            PeerId witness, Map<Hash, Word> words, Map<Hash, Boolean> counted, Map<PeerId, ToldBalances.Balance> told) {
+        if (asked == null || !asked.witnesses().contains(witness)) {
+            counted.forEach((lock, isCounted) -> node.words().hear(witness, lock, isCounted));
+            return;
         }
+        Map<Hash, Optional<Boolean>> vote = new LinkedHashMap<>();
+        for (Hash lock : asked.locks()) {
+            inquiry.hear(witness, lock, words.get(lock), counted.containsKey(lock));
+            vote.put(lock, words.containsKey(lock) ? Optional.ofNullable(counted.get(lock)) : Optional.of(false));
+        }
+        votes.put(witness, vote);
+        told.forEach((account, balance) -> balances.hear(witness, account, balance));
+    }
+
+    private void countVotes() {
+        HeardWords heard = node.words();
+        votes.forEach((witness, vote) -> vote.forEach((lock, isCounted) ->
+                isCounted.ifPresentOrElse(yes -> heard.hear(witness, lock, yes), () -> heard.abstain(witness, lock))));
     }
 
     /** If this is the lock that the jury has named as an account's last, the account begins anew with it, and with nothing beside. */

@@ -215,7 +215,9 @@ final class Dealings {
     }
 
     private boolean relies(Hash lock, Settled mine) {
-        return node.books().relies(lock, mine, node.words().said(lock), name -> spareBeside(lock, name));
+        Map<PeerId, Boolean> said = node.words().said(lock);
+        return node.books().relies(lock, mine, said, name -> node.belief()
+                .answerMicros(lock, name, said.getOrDefault(name, false), node.nowSeconds()));
     }
 
     /** Open locks for this peer that only others can make it rely on: they are contested, or the money behind them is not firm. */
@@ -245,17 +247,6 @@ final class Dealings {
     /** Whether a lock can be relied on without anybody's word. */
     private boolean isFirm(Hash lock) {
         return node.books().relies(lock, node.books().own(), new TreeMap<>(), name -> 0);
-    }
-
-    /** What a peer is believed for, less what is at risk with it because of other locks. */
-    private long spareBeside(Hash lock, PeerId name) {
-        long here = node.belief()
-                .riskOf(lock)
-                .filter(risk -> risk.names().contains(name))
-                .map(Belief.Risk::knownMicros)
-                .orElse(0L);
-        long believed = node.belief().believedMicros(name, node.nowSeconds());
-        return Math.min(believed, node.belief().spareMicros(name, node.nowSeconds()) + here);
     }
 
     private Settled mine(Hash lock) {

@@ -25,6 +25,14 @@ final class HeardWords {
         bounded(counts, witness).put(lock, isCounted);
     }
 
+    /** A witness is no longer sure whether a lock counts. */
+    void abstain(PeerId witness, Hash lock) {
+        Map<Hash, Boolean> said = counts.get(witness);
+        if (said != null) {
+            said.remove(lock);
+        }
+    }
+
     private static <T> Map<Hash, T> bounded(Map<PeerId, Map<Hash, T>> all, PeerId witness) {
         if (all.size() == WITNESSES_MAX && !all.containsKey(witness)) {
             all.remove(all.keySet().iterator().next());

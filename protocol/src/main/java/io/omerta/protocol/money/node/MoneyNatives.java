@@ -19,11 +19,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** The native functions of {@code shared/money.omt}, as the money of one peer answers them. */
 public final class MoneyNatives {
@@ -360,13 +358,12 @@ public final class MoneyNatives {
         }
         if (node.belief().believedMicros(witness, node.nowSeconds()) > 0) {
             Map<Hash, Word> said = new LinkedHashMap<>();
-            Set<Hash> sure = new LinkedHashSet<>();
+            Map<Hash, Boolean> counted = new LinkedHashMap<>();
             for (Struct word : words.elements(Struct.class)) {
                 Hash lock = (Hash) word.get(0);
                 said.put(lock, new Word(number(word.get(1)), number(word.get(2))));
                 if (word.get(3) instanceof Value.Bool counts) {
-                    node.words().hear(witness, lock, counts.value());
-                    sure.add(lock);
+                    counted.put(lock, counts.value());
                 }
             }
             said.forEach((lock, word) -> node.words().hear(witness, lock, word));
@@ -376,7 +373,7 @@ public final class MoneyNatives {
                         (PeerId) balance.get(0),
                         new ToldBalances.Balance((Hash) balance.get(1), number(balance.get(2))));
             }
-            node.catchingUp().hear(witness, said, sure, told);
+            node.catchingUp().hear(witness, said, counted, told);
         }
         return true;
     }

@@ -14,6 +14,9 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,7 +215,12 @@ class CatchingUpTest {
     @ParameterizedTest
     @CsvSource({"0, 6, false", "3, 3, false", "40, 1, false", "40, 3, false", "40, 4, true"})
     void aFalseBalanceIsTakenOnlyAfterSleepAndFromMostOfTheJury(int sleptHours, int liars, boolean isTaken) {
-        PeerId pauper = mesh.peer(SELLER);
+        assertEquals(isTaken, takesFalseBalance(SELLER, sleptHours, liars));
+    }
+
+    /** Whether the sleeper takes a lock of somebody without money, for whom the first nodes lie. */
+    private boolean takesFalseBalance(int place, int sleptHours, int liars) {
+        PeerId pauper = mesh.peer(place);
         for (int liar = 0; liar < liars; liar++) {
             mesh.nodes.get(liar).falseBalances = ValueList.of(Struct.of(
                     MoneyForms.BALANCE.shape(), pauper, sleeper.money.lastCounted(pauper), new Value.Int(2 * AMOUNT)));
@@ -220,11 +228,97 @@ class CatchingUpTest {
         sleeper.isAsleep = sleptHours > 0;
         wakeAfterHours(sleptHours, 10);
 
-        Struct uncovered = mesh.nodes.get(SELLER).lock(null, sleeper.place, AMOUNT);
+        Struct uncovered = mesh.nodes.get(place).lock(null, sleeper.place, AMOUNT);
         sleeper.hear(uncovered);
         mesh.runMinutes(240);
 
-        assertEquals(isTaken, sleeper.money.books().isKnown(mesh.id(uncovered)));
+        return sleeper.money.books().isKnown(mesh.id(uncovered));
+    }
+
+    @Test
+    void aJuryWhoseWordWasTakenForASaleStillTellsOfTheNextNight() {
+        sellOnTheWordOfAllBut();
+        sleeper.isAsleep = true;
+        pay(0, sleeper.money.lastCounted(owner.identity.peerId()), 2, AMOUNT, PAID);
+        wakeAfterHours(15, 15);
+        assertSameBalances(0, 2);
+    }
+
+    @Test
+    void liarsWhoVouchForNothingDoNotBecomeTheWholeJury() {
+        sellOnTheWordOfAllBut(0, 1, 2);
+        assertFalse(takesFalseBalance(4, 40, 3));
+    }
+
+    @Test
+    void aNoWeighsAsMuchAsEverWhateverIsAtRiskWithWhoSaysIt() {
+        Hash sold = sellOnTheWordOfAllBut(1, 2);
+        Struct lock = mesh.nodes.get(SELLER).lock(sold, sleeper.place, AMOUNT, 8);
+        assertEquals(Hearing.Result.NEW, sleeper.hear(lock));
+        Hash id = mesh.id(lock);
+        sleeper.asks = false;
+        mesh.runMinutes(130);
+        List.of(1, 2).forEach(liar -> sleeper.money.words().hear(mesh.peer(liar), id, true));
+        assertTrue(sleeper.money.dealings().relies(id), "nobody contradicts them");
+
+        List.of(0, 3, 4).forEach(honest -> sleeper.money.words().hear(mesh.peer(honest), id, false));
+        assertFalse(sleeper.money.dealings().relies(id));
+    }
+
+    /** Those with whom there is no money behind a lock keep it outside their books, and have no word for it. */
+    @Test
+    void whoHasNoWordForALockSaysThatItDoesNotCount() {
+        Hash lock = lockOfMoneyThatOnlyTheSleeperCounts();
+        lie(lock, 0, AMOUNT, 1, 2);
+        mesh.runMinutes(130);
+        assertFalse(sleeper.money.dealings().relies(lock));
+
+        lie(lock, 0, AMOUNT, 3);
+        mesh.runMinutes(15);
+        assertTrue(sleeper.money.dealings().relies(lock), "three of six are half");
+    }
+
+    @Test
+    void whoAnswersFirstDoesNotDecideWhetherALockCounts() {
+        Hash lock = lockOfMoneyThatOnlyTheSleeperCounts();
+        sleeper.asks = false;
+        mesh.runMinutes(130);
+        lie(lock, 0, AMOUNT, 1);
+        assertTrue(sleeper.money.question().orElseThrow().locks().contains(lock));
+        sleeper.money
+                .natives()
+                .hearWords(mesh.peer(1), Objects.requireNonNull(mesh.nodes.get(1).lies), ValueList.of(List.of()));
+        assertFalse(sleeper.money.dealings().relies(lock));
+
+        mesh.runMinutes(2);
+        assertTrue(sleeper.money.dealings().relies(lock), "nobody else has answered in time");
+    }
+
+    private Hash lockOfMoneyThatOnlyTheSleeperCounts() {
+        sleeper.isAsleep = true;
+        Hash gift = pay(0, null, SELLER, 2 * AMOUNT, 2 * AMOUNT);
+        pay(0, null, 1, AMOUNT, AMOUNT);
+        lie(gift, 2 * AMOUNT, 2 * AMOUNT, 0, 1, 2, 3, 4, 5);
+        wakeAfterHours(3, 15);
+        mesh.nodes.forEach(node -> node.lies = null);
+        Struct lock = mesh.nodes.get(SELLER).lock(null, sleeper.place, AMOUNT, 8);
+        assertEquals(Hearing.Result.NEW, sleeper.hear(lock));
+        return mesh.id(lock);
+    }
+
+    /** The sleeper serves a lock for money that it has slept through, which puts more at risk with the voices than it believes each for. */
+    private Hash sellOnTheWordOfAllBut(int... silent) {
+        sleeper.isAsleep = true;
+        pay(0, null, SELLER, 8 * AMOUNT, 8 * AMOUNT);
+        wakeAfterHours(15, 15);
+        Arrays.stream(silent).forEach(liar -> mesh.nodes.get(liar).lies = ValueList.of(List.of()));
+        Struct lock = mesh.nodes.get(SELLER).lock(null, sleeper.place, 3 * AMOUNT, 8);
+        assertEquals(Hearing.Result.NEW, sleeper.hear(lock));
+        mesh.runMinutes(130);
+        assertTrue(sleeper.money.dealings().risk(mesh.id(lock)));
+        assertEquals(0, sleeper.money.belief().spareMicros(mesh.peer(3), mesh.nowMillis / 1000));
+        Arrays.stream(silent).forEach(liar -> mesh.nodes.get(liar).lies = null);
+        return mesh.id(lock);
     }
 
     private Hash pay(int from, @Nullable Hash before, int to, long amount, long total) {
