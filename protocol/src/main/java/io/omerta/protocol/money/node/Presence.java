@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * Whom this peer exchanges news with, and whether it therefore hears all there is to hear. Neighbours say something at least once
@@ -61,7 +61,7 @@ final class Presence {
         Contact contact = contacts.get(from);
         if (contact == null) {
             if (contacts.size() == PEERS_MAX) {
-                return;
+                forgetLongestSilent();
             }
             contact = new Contact();
             contact.firstListenedSeconds = listenedSeconds;
@@ -74,22 +74,38 @@ final class Presence {
         contact.aheadSeconds = itsSeconds - nowSeconds;
     }
 
+    private void forgetLongestSilent() {
+        contacts.entrySet().stream()
+                .min(Comparator.comparingLong(contact -> contact.getValue().lastSeconds))
+                .map(Map.Entry::getKey)
+                .ifPresent(contacts::remove);
+    }
+
     private long listenedSeconds(long nowSeconds) {
         long gap = nowSeconds - heardSeconds;
         return listenedSeconds + (gap > SILENCE_SECONDS ? 0 : gap);
     }
 
-    /** Whether enough of those that are believed are there, and agree about the time. */
-    boolean isAwake(long nowSeconds, int companions, Predicate<PeerId> isBelieved) {
-        List<Long> ahead = new ArrayList<>();
-        contacts.forEach((peer, contact) -> {
-            if (nowSeconds - contact.lastSeconds <= SILENCE_SECONDS && isBelieved.test(peer)) {
-                ahead.add(contact.aheadSeconds);
-            }
-        });
-        ahead.sort(Comparator.naturalOrder());
-        return ahead.size() >= companions
-                && (ahead.isEmpty() || Math.abs(ahead.get(ahead.size() / 2)) <= CLOCK_SECONDS);
+    /**
+     * Whether enough of those that are believed are there, and agree about the time. A clock weighs what its peer is believed for, up to
+     * that of an inviter: names that have paid next to nothing must not put this peer to sleep, nor must one great partner.
+     */
+    boolean isAwake(long nowSeconds, int companions, ToLongFunction<PeerId> beliefMicros) {
+        int there = 0;
+        long all = 0;
+        long behind = 0;
+        long ahead = 0;
+        for (Map.Entry<PeerId, Contact> entry : contacts.entrySet()) {
+            Contact contact = entry.getValue();
+            long weight = nowSeconds - contact.lastSeconds > SILENCE_SECONDS
+                    ? 0
+                    : Math.min(beliefMicros.applyAsLong(entry.getKey()), MoneySetup.INTRODUCED_MICROS);
+            there += weight > 0 ? 1 : 0;
+            all += weight;
+            behind += contact.aheadSeconds < -CLOCK_SECONDS ? weight : 0;
+            ahead += contact.aheadSeconds > CLOCK_SECONDS ? weight : 0;
+        }
+        return there >= companions && (there == 0 || 2 * behind <= all && 2 * ahead < all);
     }
 
     /** Takes note of a health check; those who have now missed so many in a row. */

@@ -9,6 +9,8 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Neighbours are judged by the time in which this peer could hear them. */
 class PresenceTest {
@@ -39,6 +41,38 @@ class PresenceTest {
         hear(FIVE, 8);
         assertEquals(FIVE, presence.reliable(now));
         assertEquals(FIVE, presence.candidates(SELF, List.of(), now));
+    }
+
+    @Test
+    void aNewNeighbourIsHeardHoweverManyHaveComeAndGone() {
+        hear(FIVE.subList(0, 2), 1);
+        for (int name = 100; name < 5_100; name++) {
+            presence.heard(peer(name), now, now);
+            if (name % 10 == 0) {
+                now += 60;
+                FIVE.subList(0, 2).forEach(neighbour -> presence.heard(neighbour, now, now));
+            }
+        }
+        hear(FIVE, 1);
+        assertTrue(presence.isAwake(now, 3, peer -> FIVE.contains(peer) ? 1 : 0));
+        assertEquals(FIVE, presence.reliable(now), "those who stayed are still known longest");
+    }
+
+    /** Three neighbours that are believed for 20 cr each have the right time. */
+    @ParameterizedTest
+    @CsvSource({
+        "100, 1, 61, true",
+        "100, 1, -61, true",
+        "1, 1000000000, 61, true",
+        "3, 20000000, 61, false",
+        "3, 20000000, -61, true",
+        "4, 20000000, -61, false",
+        "4, 20000000, 60, true"
+    })
+    void clocksWeighWhatTheirPeersAreBelievedFor(int others, long beliefMicros, long aheadSeconds, boolean isAwake) {
+        hear(FIVE.subList(0, 3), 1);
+        IntStream.range(100, 100 + others).forEach(name -> presence.heard(peer(name), now + aheadSeconds, now));
+        assertEquals(isAwake, presence.isAwake(now, 3, peer -> FIVE.contains(peer) ? 20_000_000 : beliefMicros));
     }
 
     @Test
