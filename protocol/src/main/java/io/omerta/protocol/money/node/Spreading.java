@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * Passes statements on. News is announced to all neighbours by marks, and whoever lacks it asks one of them; a pair that proves
+ * Passes statements on. News is announced to all neighbours by marks, and whoever lacks it asks one of them, and the others if nothing comes; a pair that proves
  * somebody a liar goes to all at once. What was missed is found by comparing with one neighbour at a time.
  */
 final class Spreading {
@@ -34,6 +34,10 @@ final class Spreading {
     private final TreeMap<PeerId, Set<Mark>> neighbours = new TreeMap<>();
     private final Map<Mark, byte[]> news = bounded();
     private final Map<Mark, Long> asked = bounded();
+
+    /** What each neighbour has announced while another one was asked for it, and when. That one may never answer. */
+    private final Map<PeerId, Map<Mark, Long>> offered = new TreeMap<>();
+
     private boolean mayHaveNews;
 
     Spreading(HeldStatements held, SeededSampling draws) {
@@ -59,6 +63,7 @@ final class Spreading {
 
     void leave(PeerId neighbour) {
         neighbours.remove(neighbour);
+        offered.remove(neighbour);
     }
 
     boolean isNeighbour(PeerId peer) {
@@ -75,6 +80,7 @@ final class Spreading {
     void add(Mark mark, byte[] statement) {
         news.put(mark, statement);
         asked.remove(mark);
+        offered.values().forEach(marks -> marks.remove(mark));
         for (Set<Mark> waiting : neighbours.values()) {
             if (waiting.size() < StatementMessage.MARKS_MAX) {
                 waiting.add(mark);
@@ -102,7 +108,7 @@ final class Spreading {
         });
     }
 
-    /** Says to all neighbours that this peer is there, and compares with one of them. */
+    /** Says to all neighbours that this peer is there, compares with one of them, and asks for what is overdue. */
     void greet(long nowMillis, BiConsumer<PeerId, Parcel> send) {
         if (neighbours.isEmpty()) {
             return;
@@ -112,12 +118,26 @@ final class Spreading {
         for (PeerId peer : neighbours.keySet()) {
             send.accept(peer, untilChosen-- == 0 ? StatementMessage.CODEC.parcel(comparison(nowMillis)) : greeting);
         }
+        offered.forEach((peer, marks) -> {
+            List<Mark> overdue = marks.entrySet().stream()
+                    .filter(offer -> nowMillis - offer.getValue() > ANSWER_MILLIS)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (!overdue.isEmpty()) {
+                overdue.forEach(marks::remove);
+                send.accept(peer, StatementMessage.CODEC.parcel(wish(overdue, nowMillis)));
+            }
+        });
+        offered.values().removeIf(Map::isEmpty);
+    }
+
+    private static StatementMessage wish(List<Mark> wanted, long nowMillis) {
+        return new StatementMessage(nowMillis, List.of(), wanted, List.of(), List.of(), List.of());
     }
 
     /** Asks all neighbours for locks, however old. */
     void want(List<Hash> locks, long nowMillis, BiConsumer<PeerId, StatementMessage> send) {
-        StatementMessage wish = new StatementMessage(
-                nowMillis, List.of(), locks.stream().map(Mark::of).toList(), List.of(), List.of(), List.of());
+        StatementMessage wish = wish(locks.stream().map(Mark::of).toList(), nowMillis);
         neighbours.keySet().forEach(neighbour -> send.accept(neighbour, wish));
     }
 
@@ -131,9 +151,7 @@ final class Spreading {
         List<Mark> wanted = new ArrayList<>();
         for (Mark mark : message.news()) {
             neighbours.getOrDefault(from, new LinkedHashSet<>()).remove(mark);
-            Long since = asked.get(mark);
-            if (!news.containsKey(mark) && (since == null || nowMillis - since > ANSWER_MILLIS)) {
-                asked.put(mark, nowMillis);
+            if (!news.containsKey(mark) && asks(from, mark, nowMillis)) {
                 wanted.add(mark);
             }
         }
@@ -165,5 +183,19 @@ final class Spreading {
             }
         }
         return new StatementMessage(nowMillis, List.of(), wanted, step.probes(), step.wanted(), statements);
+    }
+
+    /** Whether a neighbour is asked at once for what it announces; else it is remembered. */
+    private boolean asks(PeerId from, Mark mark, long nowMillis) {
+        Long since = asked.get(mark);
+        if (since == null || nowMillis - since > ANSWER_MILLIS) {
+            asked.put(mark, nowMillis);
+            return true;
+        }
+        Map<Mark, Long> marks = offered.computeIfAbsent(from, first -> new LinkedHashMap<>());
+        if (marks.size() < StatementMessage.MARKS_MAX) {
+            marks.putIfAbsent(mark, nowMillis);
+        }
+        return false;
     }
 }

@@ -178,8 +178,8 @@ final class MoneyMesh {
             byte[] payload = parcel.bytes();
             messages++;
             bytes += payload.length;
-            Node other = nodes.get(places.get(to));
-            if (!isAsleep) {
+            if (!isAsleep && places.containsKey(to)) {
+                Node other = nodes.get(places.get(to));
                 after(random.nextLong(20, 60), () -> other.receive(identity.peerId(), payload));
             }
         }
