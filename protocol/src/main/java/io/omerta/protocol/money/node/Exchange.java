@@ -1,14 +1,19 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.chain.Parsed;
+import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.gossip.TokenBucket;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What neighbours say of money: how much each may, what is heard of it, and what is answered. */
 final class Exchange {
@@ -27,6 +32,9 @@ final class Exchange {
     private final Spreading spreading;
     private final MoneyObserver observer;
     private final Map<PeerId, TokenBucket> rates = new LinkedHashMap<>();
+
+    /** Locks of the message at hand that have begun to wait; null between messages. */
+    private @Nullable List<MoneyLock> awaited;
 
     Exchange(MoneyNode node, Spreading spreading, MoneyObserver observer) {
         this.node = node;
@@ -60,7 +68,9 @@ final class Exchange {
         if (message.isEmpty()) {
             return;
         }
-        int before = node.held().marks().size();
+        int before = heldOrWaiting();
+        List<MoneyLock> waiting = new ArrayList<>(0);
+        awaited = waiting;
         for (ByteString encoded : message.statements()) {
             if (!rate.take(nowMillis)) {
                 observer.refused(StatementRefusal.OVER_RATE);
@@ -70,12 +80,39 @@ final class Exchange {
                 rate.charge(HOSTILITY_TOKENS);
             }
         }
-        if (node.held().marks().size() - before >= MORE) {
+        awaited = null;
+        askForLocksBefore(waiting, from, nowMillis);
+        if (heldOrWaiting() - before >= MORE) {
             node.send(from, spreading.comparison(nowMillis));
         }
         StatementMessage answer = spreading.answer(from, message, nowMillis);
         if (!answer.isEmpty()) {
             node.send(from, answer);
+        }
+    }
+
+    /** Stops growing once there is no more room to wait, so that comparisons do not follow each other for ever. */
+    private int heldOrWaiting() {
+        return node.held().marks().size() + node.waiting();
+    }
+
+    /** A lock begins to wait. */
+    void waits(MoneyLock lock) {
+        if (awaited != null) {
+            awaited.add(lock);
+        }
+    }
+
+    /** Comparisons bring the locks of a line in any order, and would take long to hit the last ones that are missing. */
+    private void askForLocksBefore(List<MoneyLock> waiting, PeerId from, long nowMillis) {
+        List<Mark> missing = waiting.stream()
+                .map(MoneyLock::before)
+                .filter(lock -> lock != null && !node.books().isKnown(lock) && !node.isWaiting(lock))
+                .map(Mark::of)
+                .limit(StatementMessage.MARKS_MAX)
+                .toList();
+        if (!missing.isEmpty()) {
+            node.send(from, Spreading.wish(missing, nowMillis));
         }
     }
 

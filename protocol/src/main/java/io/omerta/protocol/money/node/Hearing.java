@@ -95,6 +95,10 @@ final class Hearing {
         return waiting.size();
     }
 
+    boolean isWaiting(Hash lock) {
+        return waiting.has(lock);
+    }
+
     Result hear(Struct statement, long nowSeconds) {
         return hear(statement, nowSeconds, gossip);
     }
@@ -162,9 +166,7 @@ final class Hearing {
 
     private void enter(SignedLock signed, long nowSeconds, boolean isRival) {
         MoneyLock lock = signed.lock();
-        if (waiting.remove(lock.id())) {
-            held.unmark(lock.id());
-        }
+        waiting.remove(lock.id());
         books.hearBeforeClaims(lock, signers(signed, nowSeconds), nowSeconds);
         Held added = held.add(lock, StatementReader.encode(signed.struct()), books.nowSeconds());
         old.entered(added);
@@ -227,18 +229,12 @@ final class Hearing {
         }
     }
 
-    /** Neighbours need not bring it again. */
+    /** It stays out of comparisons: such locks cost nothing, and thousands of them would hide the one difference that matters. */
     private Result await(MoneyLock lock, Struct statement) {
-        Hash id = lock.id();
-        if (waiting.has(id)) {
-            return Result.WAITS;
+        if (!waiting.has(lock.id())) {
+            waiting.add(lock.id(), statement);
+            listener.waits(lock);
         }
-        Hash displaced = waiting.add(id, statement);
-        if (displaced != null) {
-            held.unmark(displaced);
-        }
-        held.mark(id);
-        listener.waits(lock);
         return Result.WAITS;
     }
 
@@ -259,8 +255,8 @@ final class Hearing {
     void retry(long nowSeconds) {
         for (Struct lock : waiting.locks()) {
             Hash id = reader.id((Struct) lock.get(0));
-            if (hear(lock, nowSeconds, gossip) == Result.REFUSED && waiting.remove(id)) {
-                held.unmark(id);
+            if (hear(lock, nowSeconds, gossip) == Result.REFUSED) {
+                waiting.remove(id);
             }
         }
     }

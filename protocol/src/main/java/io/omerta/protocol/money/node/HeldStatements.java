@@ -151,17 +151,6 @@ final class HeldStatements {
         }
     }
 
-    /** A lock waits outside: who compares should not bring it again. */
-    void mark(Hash waiting) {
-        marks.add(Mark.of(waiting));
-    }
-
-    void unmark(Hash waiting) {
-        if (!byLock.containsKey(waiting)) {
-            marks.remove(Mark.of(waiting));
-        }
-    }
-
     /** Stops passing on what nothing can follow from any more. */
     void retire(Held held) {
         if (held.isRetired) {

@@ -161,7 +161,7 @@ public final class MoneyNode {
     /** Every {@link #TICK_MILLIS}. */
     public void tick(long nowMillis) {
         at(nowMillis);
-        spreading.greet(nowMillis, this::send);
+        spreading.greet(nowMillis, this::weightMicros, this::send);
         wakefulness.tick();
         books.advance(nowSeconds);
         if (nowSeconds - foldedSeconds >= MoneyTerms.HOUR) {
@@ -255,6 +255,14 @@ public final class MoneyNode {
         return Jury.of(identity.peerId(), belief, wakefulness.companions(), nowSeconds);
     }
 
+    /**
+     * What a neighbour weighs among the others: what it is believed for, up to what an inviter is. So names that have paid next to
+     * nothing do not matter, and one great partner does not decide alone.
+     */
+    long weightMicros(PeerId neighbour) {
+        return Math.min(belief.believedMicros(neighbour, nowSeconds), MoneySetup.INTRODUCED_MICROS);
+    }
+
     /** False of a neighbour that is silent. */
     boolean mayAnswer(PeerId peer) {
         return !spreading.isNeighbour(peer) || presence.isThere(peer, nowSeconds);
@@ -296,6 +304,11 @@ public final class MoneyNode {
     /** Hears what this peer has asked for: however old, if it is of its own account or vouched for. */
     Hearing.Result hearAsked(Struct statement) {
         return hearing.hear(statement, nowSeconds, new Asked());
+    }
+
+    /** Whether a lock waits outside the books. */
+    boolean isWaiting(Hash lock) {
+        return hearing.isWaiting(lock);
     }
 
     CatchingUp catchingUp() {
@@ -423,6 +436,7 @@ public final class MoneyNode {
         @Override
         public void waits(MoneyLock lock) {
             catchingUp.doubt(lock.account());
+            exchange.waits(lock);
         }
 
         @Override

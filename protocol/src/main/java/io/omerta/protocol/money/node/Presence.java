@@ -87,19 +87,19 @@ final class Presence {
     }
 
     /**
-     * Whether enough of those that are believed are there, and agree about the time. A clock weighs what its peer is believed for, up to
-     * that of an inviter: names that have paid next to nothing must not put this peer to sleep, nor must one great partner.
+     * Whether enough of those that are believed are there, and agree about the time.
+     *
+     * @param weightMicros of a neighbour's clock in the median; 0 if it is not believed
      */
-    boolean isAwake(long nowSeconds, int companions, ToLongFunction<PeerId> beliefMicros) {
+    boolean isAwake(long nowSeconds, int companions, ToLongFunction<PeerId> weightMicros) {
         int there = 0;
         long all = 0;
         long behind = 0;
         long ahead = 0;
         for (Map.Entry<PeerId, Contact> entry : contacts.entrySet()) {
             Contact contact = entry.getValue();
-            long weight = nowSeconds - contact.lastSeconds > SILENCE_SECONDS
-                    ? 0
-                    : Math.min(beliefMicros.applyAsLong(entry.getKey()), MoneySetup.INTRODUCED_MICROS);
+            long weight =
+                    nowSeconds - contact.lastSeconds > SILENCE_SECONDS ? 0 : weightMicros.applyAsLong(entry.getKey());
             there += weight > 0 ? 1 : 0;
             all += weight;
             behind += contact.aheadSeconds < -CLOCK_SECONDS ? weight : 0;

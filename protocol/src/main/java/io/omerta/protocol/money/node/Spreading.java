@@ -9,13 +9,16 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 
 /**
  * Passes statements on. News is announced to all neighbours by marks, and whoever lacks it asks one of them, and the others if nothing comes; a pair that proves
@@ -108,16 +111,42 @@ final class Spreading {
         });
     }
 
-    /** Says to all neighbours that this peer is there, compares with one of them, and asks for what is overdue. */
-    void greet(long nowMillis, BiConsumer<PeerId, Parcel> send) {
+    /**
+     * Says to all neighbours that this peer is there, compares with one or two of them, and asks for what is overdue.
+     *
+     * @param weightMicros of a neighbour, by what it is believed for
+     */
+    void greet(long nowMillis, ToLongFunction<PeerId> weightMicros, BiConsumer<PeerId, Parcel> send) {
         if (neighbours.isEmpty()) {
             return;
         }
-        long untilChosen = draws.nextBelow(neighbours.size());
+        long[] weights = neighbours.keySet().stream().mapToLong(weightMicros).toArray();
+        int any = (int) draws.nextBelow(weights.length);
+        int believed = believedBeside(any, weights);
         Parcel greeting = StatementMessages.greeting(nowMillis);
+        int place = 0;
         for (PeerId peer : neighbours.keySet()) {
-            send.accept(peer, untilChosen-- == 0 ? StatementMessage.CODEC.parcel(comparison(nowMillis)) : greeting);
+            boolean compares = place == any || place == believed;
+            send.accept(peer, compares ? StatementMessage.CODEC.parcel(comparison(nowMillis)) : greeting);
+            place++;
         }
+        askForOverdue(nowMillis, send);
+    }
+
+    /** Any number of neighbours may be free names. Unless the one that was drawn weighs most, another one is drawn by weight. */
+    private int believedBeside(int drawn, long[] weights) {
+        LongSummaryStatistics all = Arrays.stream(weights).summaryStatistics();
+        if (weights[drawn] == all.getMax()) {
+            return drawn;
+        }
+        int place = 0;
+        for (long left = draws.nextBelow(all.getSum()); left >= weights[place]; place++) {
+            left -= weights[place];
+        }
+        return place;
+    }
+
+    private void askForOverdue(long nowMillis, BiConsumer<PeerId, Parcel> send) {
         offered.forEach((peer, marks) -> {
             List<Mark> overdue = marks.entrySet().stream()
                     .filter(offer -> nowMillis - offer.getValue() > ANSWER_MILLIS)
@@ -131,7 +160,7 @@ final class Spreading {
         offered.values().removeIf(Map::isEmpty);
     }
 
-    private static StatementMessage wish(List<Mark> wanted, long nowMillis) {
+    static StatementMessage wish(List<Mark> wanted, long nowMillis) {
         return new StatementMessage(nowMillis, List.of(), wanted, List.of(), List.of(), List.of());
     }
 

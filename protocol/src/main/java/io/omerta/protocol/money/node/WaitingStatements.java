@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** True statements that may count later: a lock before them is missing, or money. Bounded; the oldest give way. */
 final class WaitingStatements {
@@ -32,17 +31,12 @@ final class WaitingStatements {
         return List.copyOf(locks.values());
     }
 
-    /** Keeps a lock; the one that gave way for it, or null. */
-    @Nullable
-    Hash add(Hash id, Struct lock) {
-        Hash displaced = null;
+    void add(Hash id, Struct lock) {
         if (locks.size() == LOCKS_MAX) {
-            displaced = locks.keySet().iterator().next();
-            remove(displaced);
+            remove(locks.keySet().iterator().next());
         }
         locks.put(id, lock);
         following.computeIfAbsent(before(lock), unknown -> new ArrayList<>(1)).add(id);
-        return displaced;
     }
 
     Optional<Struct> lock(Hash id) {
@@ -58,16 +52,15 @@ final class WaitingStatements {
         return Objects.equals(lock, locks.get(id));
     }
 
-    boolean remove(Hash id) {
+    void remove(Hash id) {
         Struct lock = locks.remove(id);
         if (lock == null) {
-            return false;
+            return;
         }
         List<Hash> siblings = following.get(before(lock));
         if (siblings != null && siblings.remove(id) && siblings.isEmpty()) {
             following.remove(before(lock));
         }
-        return true;
     }
 
     private static Hash before(Struct lock) {

@@ -27,7 +27,7 @@ final class Wakefulness {
     /** Looks whether enough of those that are believed are there. */
     void tick() {
         long now = node.nowSeconds();
-        if (node.presence().isAwake(now, companions(), peer -> node.belief().believedMicros(peer, now))) {
+        if (node.presence().isAwake(now, companions(), node::weightMicros)) {
             if (!isAwake) {
                 node.write(MoneyEntry.of(Kind.AWAKE, now, MoneyEntry.NOTHING));
                 wake(now);

@@ -341,8 +341,9 @@ class MoneyNodeTest {
         assertTrue(books(sleeper).isQuiet(id));
     }
 
-    @Test
-    void whoWasAsleepCatchesUpWithHundredsOfLocksInMinutes() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whoWasAsleepCatchesUpWithHundredsOfLocksInMinutes(boolean arePaid) {
         Node sleeper = mesh.nodes.get(8);
         sleeper.isAsleep = true;
         Hash last = null;
@@ -350,6 +351,9 @@ class MoneyNodeTest {
             Struct lock = owner.lock(last, 5, 1);
             last = mesh.id(lock);
             assertEquals(Hearing.Result.NEW, owner.hear(lock));
+            if (arePaid) {
+                assertEquals(Hearing.Result.NEW, owner.hear(owner.writer().receipt(last, 1)));
+            }
         }
         mesh.runMinutes(10);
         assertEquals(0, sleeper.money.heldLocks());
