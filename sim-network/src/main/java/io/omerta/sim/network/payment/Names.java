@@ -32,6 +32,15 @@ final class Names {
         return names.computeIfAbsent(name, any -> PeerId.of(hash().toByteArray()));
     }
 
+    /** What a scenario calls somebody. */
+    String name(PeerId id) {
+        return names.entrySet().stream()
+                .filter(entry -> entry.getValue().equals(id))
+                .findFirst()
+                .orElseThrow()
+                .getKey();
+    }
+
     /** The honest peer of a name, or -1. */
     int peer(PeerId id) {
         return peers.indexOf(id);

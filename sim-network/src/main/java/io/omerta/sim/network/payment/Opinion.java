@@ -8,6 +8,6 @@ import java.util.Map;
  * What a peer thinks of a lock after it has asked others.
  *
  * @param settled what counts, with what others have heard
- * @param said by those who had an opinion on whether the lock counts
+ * @param said by those who have answered whether the lock counts
  */
 record Opinion(Settled settled, Map<PeerId, Boolean> said) {}

@@ -3,6 +3,7 @@ package io.omerta.sim.network.payment;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Word;
+import io.omerta.sim.network.payment.Disputes.Voice;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ final class PaymentFindings {
     private final PaymentsSpec spec;
     private final Society society;
     private final Names names;
+    private final Disputes disputes;
     private long judged;
     private long accepted;
     private int sold;
@@ -33,11 +35,14 @@ final class PaymentFindings {
     private long worstLoss;
     private long taken;
     private boolean audited;
+    private String firstContradiction = "";
+    private String firstUnpaid = "";
 
     PaymentFindings(PaymentsSpec spec, Society society, Names names) {
         this.spec = spec;
         this.society = society;
         this.names = names;
+        this.disputes = new Disputes(spec.news(), society, names);
     }
 
     /** A consumer has paid ahead for what it never got. */
@@ -66,14 +71,17 @@ final class PaymentFindings {
             served += micros;
             servedToAttacker += ofAttacker ? micros : 0;
             waited += sale.waitedSeconds();
-            long least = micros;
+            Voice lowest = new Voice(sale.seller(), sale.lock(), micros);
             for (PaymentPeer peer : society.peers()) {
-                if (peer != sale.seller()) {
-                    least = Math.min(least, society.paidMicros(peer, sale.lock(), seconds, 0));
-                }
+                long paid = peer == sale.seller() ? micros : society.paidMicros(peer, sale.lock(), seconds, 0);
+                lowest = paid < lowest.micros() ? new Voice(peer, sale.lock(), paid) : lowest;
             }
+            long least = lowest.micros();
             unpaid += micros - least;
-            reliedUnpaid += sale.relied() ? micros - least : 0;
+            if (sale.relied() && least < micros) {
+                firstUnpaid = reliedUnpaid == 0 ? disputes.unpaid(sale, lowest, seconds) : firstUnpaid;
+                reliedUnpaid += micros - least;
+            }
             lost[sale.seller().number()] += micros - least;
             worstLoss = Math.max(worstLoss, lost[sale.seller().number()]);
         }
@@ -83,27 +91,33 @@ final class PaymentFindings {
 
     /** Looks for two honest peers who vouch for what cannot both be. */
     private void compare(long seconds) {
-        Map<Place, Integer> quiet = new LinkedHashMap<>();
+        Map<Place, Voice> standing = new LinkedHashMap<>();
         for (MoneyLock lock : society.locks()) {
-            long paid = 0;
-            long cap = Long.MAX_VALUE;
+            Voice paid = null;
+            Voice cap = null;
             int counting = 0;
-            boolean isQuiet = false;
             for (PaymentPeer peer : society.peers()) {
                 Books books = peer.books(seconds);
                 Word word = books.word(lock.id()).orElse(null);
-                if (word != null) {
-                    isQuiet = true;
-                    paid = Math.max(paid, word.paidMicros());
-                    cap = Math.min(cap, word.capMicros());
+                if (word != null && (paid == null || word.paidMicros() > paid.micros())) {
+                    paid = new Voice(peer, lock, word.paidMicros());
+                }
+                if (word != null && (cap == null || word.capMicros() < cap.micros())) {
+                    cap = new Voice(peer, lock, word.capMicros());
                 }
                 counting += books.own().counts(lock.id()) ? 1 : 0;
             }
             countingLocks += counting > 0 ? 1 : 0;
             disagreements += counting > 0 && counting < society.peers().size() ? 1 : 0;
-            contradictions += paid > cap ? 1 : 0;
-            boolean isRival = isQuiet && quiet.merge(Place.of(lock), 1, Integer::sum) > 1;
-            contradictions += isRival ? 1 : 0;
+            if (paid != null && cap != null) {
+                if (paid.micros() > cap.micros() && ++contradictions == 1) {
+                    firstContradiction = disputes.amounts(paid, cap);
+                }
+                Voice rival = standing.putIfAbsent(Place.of(lock), paid);
+                if (rival != null && ++contradictions == 1) {
+                    firstContradiction = disputes.rivals(rival, paid);
+                }
+            }
         }
     }
 
@@ -179,12 +193,13 @@ final class PaymentFindings {
                                 "one-word",
                                 "no two honest peers vouch for two things that contradict each other",
                                 contradictions == 0,
-                                contradictions + " locks of which they do"),
+                                (contradictions == 1 ? "" : contradictions + " contradictions, first: ")
+                                        + firstContradiction),
                         new Check(
                                 "relied-is-paid",
                                 "what a provider could rely on is paid to it in the books of everybody",
                                 reliedUnpaid == 0,
-                                reliedUnpaid / MICROS + " cr unpaid"))
+                                Disputes.credits(reliedUnpaid) + " unpaid, first: " + firstUnpaid))
                 .map(this::unlessIdle)
                 .toList();
     }

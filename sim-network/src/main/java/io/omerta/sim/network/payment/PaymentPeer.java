@@ -10,6 +10,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** An honest peer: what it has heard, whom it believes, and a clock that is somewhat wrong. */
@@ -26,6 +27,9 @@ final class PaymentPeer {
 
     /** As a witness, the lock that it has signed, by the one before it. */
     private final Map<Hash, Hash> witnessed = new TreeMap<>();
+
+    /** For each lock of which it has taken a word from its jury, the most that liars had of that jury, in per cent. */
+    private final Map<Hash, Integer> taken = new TreeMap<>();
 
     private final boolean judgesOnArrival;
 
@@ -55,6 +59,15 @@ final class PaymentPeer {
 
     Inquiry inquiry() {
         return inquiry;
+    }
+
+    void took(Hash lock, int liarsPercent) {
+        taken.merge(lock, liarsPercent, Math::max);
+    }
+
+    /** Empty if it has taken nothing of the lock from a jury. */
+    Optional<Integer> liarsPercent(Hash lock) {
+        return Optional.ofNullable(taken.get(lock));
     }
 
     /** What its clock shows. */

@@ -51,6 +51,7 @@ final class Sale {
     private long served;
     private boolean over;
     private boolean relied;
+    private boolean reliedOnOthers;
 
     Sale(
             MoneyLock lock,
@@ -92,6 +93,11 @@ final class Sale {
     /** Whether the provider could rely on the money before it had served all. */
     boolean relied() {
         return relied;
+    }
+
+    /** Whether its own books were not enough for that. */
+    boolean reliedOnOthers() {
+        return reliedOnOthers;
     }
 
     void take(Step step, long seconds) {
@@ -204,7 +210,8 @@ final class Sale {
         Books books = seller.books(seconds);
         long now = seller.clock(seconds);
         relied = books.relies(lock.id(), opinion.settled(), opinion.said(), peer -> seller.belief()
-                .spareMicros(peer, now));
+                .answerMicros(lock.id(), peer, opinion.said().getOrDefault(peer, false), now));
+        reliedOnOthers = relied && !books.relies(lock.id(), books.own(), new TreeMap<>(), peer -> 0);
         if (relied && voicesCarry && !books.firm().counts(lock.id())) {
             List<PeerId> voices = new ArrayList<>();
             opinion.said().forEach((peer, counts) -> {

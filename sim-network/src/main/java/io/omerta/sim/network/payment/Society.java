@@ -168,10 +168,7 @@ final class Society {
                 Map<Hash, Word> heard = new TreeMap<>();
                 related.forEach(each -> theirs.word(each.id()).ifPresent(word -> heard.put(each.id(), word)));
                 words.put(other.id(), heard);
-                boolean counts = theirs.own().counts(lock.id());
-                if (counts || awake.wasAwake(number, 0, seconds)) {
-                    said.put(other.id(), counts);
-                }
+                said.put(other.id(), theirs.own().counts(lock.id()));
             }
         }
         for (PeerId liar : liars) {
@@ -186,7 +183,7 @@ final class Society {
         }
         long now = asking.clock(seconds);
         Hearsay hearsay =
-                new Hearsay(words, peer -> asking.belief().spareMicros(peer, now), Math.max(1, lock.amountMicros()));
+                new Hearsay(words, peer -> asking.belief().believedMicros(peer, now), Math.max(1, lock.amountMicros()));
         return new Opinion(books.with(hearsay), said);
     }
 
@@ -200,7 +197,7 @@ final class Society {
         if (open.isEmpty()) {
             return;
         }
-        Jury jury = Jury.of(asking.id(), asking.belief(), MoneySetup.COMPANIONS, asking.clock(seconds));
+        Jury jury = jury(asking, seconds);
         for (PeerId member : jury.beliefMicros().keySet()) {
             int number = names.peer(member);
             if (number < 0) {
@@ -224,7 +221,28 @@ final class Society {
                 }
             }
         }
-        asking.inquiry().decide(jury);
+        asking.inquiry().decide(jury).keySet().forEach(lock -> asking.took(lock, liarsPercent(jury)));
+    }
+
+    /** As in a small network of nodes, who believes fewer than its companions needs no more answers than it can get. */
+    private static Jury jury(PaymentPeer asking, long seconds) {
+        long now = asking.clock(seconds);
+        long believed = asking.belief().known().stream()
+                .filter(name -> asking.belief().believedMicros(name, now) > 0)
+                .limit(MoneySetup.COMPANIONS)
+                .count();
+        return Jury.of(asking.id(), asking.belief(), (int) believed, now);
+    }
+
+    /** How much of the belief in a jury is in names of the attacker, rounded down. */
+    private int liarsPercent(Jury jury) {
+        double all = 0;
+        double lying = 0;
+        for (Map.Entry<PeerId, Long> member : jury.beliefMicros().entrySet()) {
+            all += member.getValue();
+            lying += names.peer(member.getKey()) < 0 ? member.getValue() : 0;
+        }
+        return (int) (100 * lying / Math.max(1, all));
     }
 
     /** Whether two can talk within some time: both are awake, and no division of the network is between them. */
