@@ -243,7 +243,7 @@ public final class MoneyNode {
     }
 
     List<PeerId> candidates() {
-        return presence.candidates(identity.peerId(), belief.mostBelieved(nowSeconds), nowSeconds);
+        return presence.candidates(identity.peerId(), belief.mostBelieved(nowSeconds), this::weightMicros, nowSeconds);
     }
 
     /** What this peer should ask now of those that it believes; to be called after each tick. Empty if it has missed nothing. */

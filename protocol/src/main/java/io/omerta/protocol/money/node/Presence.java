@@ -25,6 +25,12 @@ final class Presence {
     /** With five witnesses that are away for one part of so many, nine of ten locks are signed at once. */
     private static final int MOSTLY = 10;
 
+    /**
+     * Who is believed for so much is a witness before any stranger: two free names that are always there could else hold up an account
+     * for a day, again and again. One step, since witnesses speak for a lock only while they stay the same.
+     */
+    private static final long ACQUAINTED_MICROS = MoneySetup.INTRODUCED_MICROS / 4;
+
     private static final int PEERS_MAX = 4_096;
 
     private static final class Contact {
@@ -158,11 +164,15 @@ final class Presence {
     }
 
     /**
-     * Five who answer: neighbours that were always there, then others that are believed, have missed no check and are mostly there.
+     * Five who answer: neighbours that were always there, the acquaintances among them first, then others that are believed, have missed
+     * no check and are mostly there.
      * None if there are not so many: then the next lock needs nobody's signature, and is believed for its owner's sake alone.
      */
-    List<PeerId> candidates(PeerId self, List<PeerId> believed, long nowSeconds) {
-        LinkedHashSet<PeerId> candidates = new LinkedHashSet<>(reliable(nowSeconds));
+    List<PeerId> candidates(PeerId self, List<PeerId> believed, ToLongFunction<PeerId> weightMicros, long nowSeconds) {
+        LinkedHashSet<PeerId> candidates = new LinkedHashSet<>();
+        reliable(nowSeconds).stream()
+                .sorted(Comparator.comparing(peer -> weightMicros.applyAsLong(peer) < ACQUAINTED_MICROS))
+                .forEach(candidates::add);
         believed.stream()
                 .filter(peer -> answers(peer) && isMostlyThere(peer, nowSeconds))
                 .forEach(candidates::add);

@@ -37,10 +37,21 @@ class PresenceTest {
         hear(FIVE, 8);
         now += 8 * HOUR;
         assertFalse(presence.isThere(FIVE.get(0), now));
-        assertEquals(FIVE, presence.candidates(SELF, FIVE, now), "before anybody is heard again");
+        assertEquals(FIVE, presence.candidates(SELF, FIVE, peer -> 1, now), "before anybody is heard again");
         hear(FIVE, 8);
         assertEquals(FIVE, presence.reliable(now));
-        assertEquals(FIVE, presence.candidates(SELF, List.of(), now));
+        assertEquals(FIVE, presence.candidates(SELF, List.of(), peer -> 0, now));
+    }
+
+    @Test
+    void acquaintancesAreWitnessesBeforeNamesThatWereThereFirst() {
+        List<PeerId> all =
+                IntStream.rangeClosed(1, 7).mapToObj(PresenceTest::peer).toList();
+        hear(all.subList(5, 7), 1);
+        hear(all, 1);
+        assertEquals(FIVE, presence.candidates(SELF, all, peer -> FIVE.contains(peer) ? 5_000_000 : 4_999_999, now));
+        assertEquals(
+                List.of(peer(6), peer(7), peer(1), peer(2), peer(3)), presence.candidates(SELF, all, peer -> 1, now));
     }
 
     @Test
