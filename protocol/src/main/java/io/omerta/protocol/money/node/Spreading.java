@@ -114,36 +114,39 @@ final class Spreading {
     /**
      * Says to all neighbours that this peer is there, compares with one or two of them, and asks for what is overdue.
      *
-     * @param weightMicros of a neighbour, by what it is believed for
+     * @param weightMicros see {@link MoneyNode#weightMicros}
      */
     void greet(long nowMillis, ToLongFunction<PeerId> weightMicros, BiConsumer<PeerId, Parcel> send) {
         if (neighbours.isEmpty()) {
             return;
         }
-        long[] weights = neighbours.keySet().stream().mapToLong(weightMicros).toArray();
-        int any = (int) draws.nextBelow(weights.length);
-        int believed = believedBeside(any, weights);
+        List<PeerId> all = List.copyOf(neighbours.keySet());
+        PeerId any = all.get((int) draws.nextBelow(all.size()));
+        PeerId believed = believedBeside(any, all, weightMicros);
         Parcel greeting = StatementMessages.greeting(nowMillis);
-        int place = 0;
-        for (PeerId peer : neighbours.keySet()) {
-            boolean compares = place == any || place == believed;
+        for (PeerId peer : all) {
+            boolean compares = peer.equals(any) || peer.equals(believed);
             send.accept(peer, compares ? StatementMessage.CODEC.parcel(comparison(nowMillis)) : greeting);
-            place++;
         }
         askForOverdue(nowMillis, send);
     }
 
     /** Any number of neighbours may be free names. Unless the one that was drawn weighs most, another one is drawn by weight. */
-    private int believedBeside(int drawn, long[] weights) {
-        LongSummaryStatistics all = Arrays.stream(weights).summaryStatistics();
-        if (weights[drawn] == all.getMax()) {
+    private PeerId believedBeside(PeerId drawn, List<PeerId> all, ToLongFunction<PeerId> weightMicros) {
+        long weight = weightMicros.applyAsLong(drawn);
+        if (weight >= MoneySetup.INTRODUCED_MICROS) {
+            return drawn;
+        }
+        long[] weights = all.stream().mapToLong(weightMicros).toArray();
+        LongSummaryStatistics together = Arrays.stream(weights).summaryStatistics();
+        if (weight == together.getMax()) {
             return drawn;
         }
         int place = 0;
-        for (long left = draws.nextBelow(all.getSum()); left >= weights[place]; place++) {
+        for (long left = draws.nextBelow(together.getSum()); left >= weights[place]; place++) {
             left -= weights[place];
         }
-        return place;
+        return all.get(place);
     }
 
     private void askForOverdue(long nowMillis, BiConsumer<PeerId, Parcel> send) {
