@@ -43,6 +43,7 @@ final class IdleSessionKeys {
         }
         addKnowledge(spec, idle);
         if (spec.isMetered()) {
+            idle.addAll(FixedParameters.warnings(spec.protocol()));
             addMeters(scenario, spec, idle);
         }
         addLostDisks(scenario.mesh().faults(), idle);

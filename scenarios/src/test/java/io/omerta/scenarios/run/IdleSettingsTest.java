@@ -73,6 +73,25 @@ class IdleSettingsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"HOUR, 10 s, 3600 s", "CABAL, 7, 5"})
+    void aParameterThatOnlyTheBooksKnow(String name, String value, String kept) {
+        RunResult idle = run(2, "workload.parameters={" + name + ": " + value + "}");
+        assertEquals(
+                List.of("Warning: the parameter " + name + " has no effect: the books of money keep " + kept),
+                warnings(idle));
+        assertEquals(trace(run(2)), trace(idle));
+    }
+
+    @Test
+    void aParameterThatTheBooksDoNotFollow() {
+        assertEquals(
+                List.of(
+                        "Warning: the parameter WITNESSES_SIGN changes the machines of sessions alone: the books of money keep 4"),
+                warnings(run(2, "workload.parameters={WITNESSES_SIGN: 3}")));
+        assertEquals(List.of(), warnings(run(2, "workload.parameters={WITNESSES_SIGN: 4, HOUR: 1 h}")));
+    }
+
+    @ParameterizedTest
     @CsvSource({"4 d, 0", "6 d, 1"})
     void aMoveAfterTheAudit(String at, int warnings) {
         List<String> idle = IdleSettings.of(Runs.scenario(
