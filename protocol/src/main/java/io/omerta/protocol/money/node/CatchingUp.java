@@ -198,7 +198,6 @@ final class CatchingUp {
     void hear(
             PeerId witness, Map<Hash, Word> words, Map<Hash, Boolean> counted, Map<PeerId, ToldBalances.Balance> told) {
         if (asked == null || !asked.witnesses().contains(witness)) {
-            counted.forEach((lock, isCounted) -> node.words().hear(witness, lock, isCounted));
             return;
         }
         Map<Hash, Optional<Boolean>> vote = new LinkedHashMap<>();

@@ -5,14 +5,18 @@ import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.gossip.TokenBucket;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What neighbours say of money: how much each may, what is heard of it, and what is answered. */
@@ -32,6 +36,9 @@ final class Exchange {
     private final Spreading spreading;
     private final MoneyObserver observer;
     private final Map<PeerId, TokenBucket> rates = new LinkedHashMap<>();
+
+    /** Locks that were asked for because another one follows them, the oldest question first. */
+    private final Set<Hash> sought = new LinkedHashSet<>();
 
     /** Locks of the message at hand that have begun to wait; null between messages. */
     private @Nullable List<MoneyLock> awaited;
@@ -105,15 +112,27 @@ final class Exchange {
 
     /** Comparisons bring the locks of a line in any order, and would take long to hit the last ones that are missing. */
     private void askForLocksBefore(List<MoneyLock> waiting, PeerId from, long nowMillis) {
-        List<Mark> missing = waiting.stream()
+        List<Hash> missing = waiting.stream()
                 .map(MoneyLock::before)
                 .filter(lock -> lock != null && !node.books().isKnown(lock) && !node.isWaiting(lock))
-                .map(Mark::of)
                 .limit(StatementMessage.MARKS_MAX)
                 .toList();
         if (!missing.isEmpty()) {
-            node.send(from, Spreading.wish(missing, nowMillis));
+            sought.addAll(missing);
+            while (sought.size() > StatementMessage.MARKS_MAX) {
+                sought.remove(sought.iterator().next());
+            }
+            node.send(from, Spreading.wish(missing.stream().map(Mark::of).toList(), nowMillis));
         }
+    }
+
+    /** Such a lock comes without its claims, and would seem to have paid nothing. What became of it is for the jury to say. */
+    private boolean isSoughtTooLate(Struct statement) {
+        if (sought.isEmpty() || !StatementReader.isLock(statement)) {
+            return false;
+        }
+        MoneyLock lock = node.reader().lock((Struct) statement.get(0));
+        return sought.remove(lock.id()) && lock.keptUntilSeconds() < node.nowSeconds();
     }
 
     private Hearing.Result hear(ByteString encoded) {
@@ -123,6 +142,6 @@ final class Exchange {
             return Hearing.Result.REFUSED;
         }
         node.catchingUp().offer(statement.get());
-        return node.hear(statement.get());
+        return isSoughtTooLate(statement.get()) ? Hearing.Result.KNOWN : node.hear(statement.get());
     }
 }

@@ -111,6 +111,7 @@ final class Presence {
             behind += contact.aheadSeconds < -CLOCK_SECONDS ? weight : 0;
             ahead += contact.aheadSeconds > CLOCK_SECONDS ? weight : 0;
         }
+        // Of two in the middle, the later clock is the median.
         return there >= companions && (there == 0 || 2 * behind <= all && 2 * ahead < all);
     }
 
@@ -165,8 +166,8 @@ final class Presence {
 
     /**
      * Five who answer: neighbours that were always there, the acquaintances among them first, then others that are believed, have missed
-     * no check and are mostly there.
-     * None if there are not so many: then the next lock needs nobody's signature, and is believed for its owner's sake alone.
+     * no check and are mostly there. None if there are not so many: then the next lock needs nobody's signature, and is believed for its
+     * owner's sake alone.
      */
     List<PeerId> candidates(PeerId self, List<PeerId> believed, ToLongFunction<PeerId> weightMicros, long nowSeconds) {
         LinkedHashSet<PeerId> candidates = new LinkedHashSet<>();

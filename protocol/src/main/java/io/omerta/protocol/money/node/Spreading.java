@@ -21,8 +21,8 @@ import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 
 /**
- * Passes statements on. News is announced to all neighbours by marks, and whoever lacks it asks one of them, and the others if nothing comes; a pair that proves
- * somebody a liar goes to all at once. What was missed is found by comparing with one neighbour at a time.
+ * Passes statements on. News is announced to all neighbours by marks, and whoever lacks it asks one of them, and the others if
+ * nothing comes; a pair that proves somebody a liar goes to all at once. What was missed is found by comparing with neighbours.
  */
 final class Spreading {
     /** Statements that were heard of late, for those who ask. */
@@ -30,6 +30,9 @@ final class Spreading {
 
     /** After so long another neighbour is asked. */
     private static final long ANSWER_MILLIS = 5_000;
+
+    /** Of each of up to a thousand neighbours; what has no place is left to comparisons. */
+    private static final int OFFERED_MAX = 128;
 
     private final HeldStatements held;
     private final SetComparison comparison;
@@ -225,7 +228,7 @@ final class Spreading {
             return true;
         }
         Map<Mark, Long> marks = offered.computeIfAbsent(from, first -> new LinkedHashMap<>());
-        if (marks.size() < StatementMessage.MARKS_MAX) {
+        if (marks.size() < OFFERED_MAX) {
             marks.putIfAbsent(mark, nowMillis);
         }
         return false;

@@ -200,6 +200,18 @@ class CatchingUpTest {
     }
 
     @Test
+    void aLockBeforeThatIsNoLongerPassedOnIsLeftToTheJury() {
+        sleeper.isAsleep = true;
+        sleeper.asks = false;
+        Hash old = pay(0, null, SELLER, AMOUNT, PAID);
+        wakeAfterHours(40, 10);
+        pay(0, old, SELLER, AMOUNT, PAID);
+        assertTrue(sleeper.money.waiting() > 0);
+        assertFalse(sleeper.money.books().isKnown(old));
+        assertEquals(List.of(), sleeper.refusals);
+    }
+
+    @Test
     void anHourDoesNotPassInSleepWhenTheJournalIsReadAgain() {
         Struct lock = owner.lock(null, SELLER, AMOUNT);
         owner.hear(lock);
