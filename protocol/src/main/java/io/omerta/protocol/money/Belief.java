@@ -292,6 +292,14 @@ public final class Belief {
         return all.stream().map(Believed::name).toList();
     }
 
+    /** How many others a peer believes for anything, up to a number. */
+    public int othersBelieved(PeerId self, int most, long nowSeconds) {
+        return (int) dealt.keySet().stream()
+                .filter(name -> !name.equals(self) && believedMicros(name, nowSeconds) > 0)
+                .limit(most)
+                .count();
+    }
+
     /** What is at risk because of a lock; empty if nothing is. */
     public Optional<Risk> riskOf(Hash lock) {
         return Optional.ofNullable(risks.get(lock));

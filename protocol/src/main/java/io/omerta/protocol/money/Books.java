@@ -4,6 +4,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -327,6 +328,11 @@ public final class Books {
         boolean enough =
                 yes >= (records.terms.has(MoneyRule.WEIGHT) ? lock.known().amountMicros() : 0);
         return enough && mine.counts(id) && lock.firm.quiet;
+    }
+
+    /** Whether a lock can be relied on without anybody's word. */
+    public boolean reliesAlone(Hash id) {
+        return relies(id, own, Collections.emptyMap(), name -> 0);
     }
 
     /**

@@ -30,11 +30,7 @@ class PaymentDisputesTest {
     private static final String SALE = "the lock of 10 cr from thief to node_0 that starts at 60 min";
 
     private static String measured(String check, String... settings) {
-        return Runs.run(Runs.scenario(RIVALS, settings)).result().verdicts().stream()
-                .filter(verdict -> verdict.id().equals(check))
-                .findFirst()
-                .orElseThrow()
-                .measured();
+        return Runs.verdict(Runs.run(Runs.scenario(RIVALS, settings)), check).measured();
     }
 
     @Test

@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * What this peer has dealt with others, what it therefore believes of them, and what it risks. A payment is dealt once it counts;
@@ -169,7 +168,7 @@ final class Dealings {
             }
         }
         for (Hash risked : node.belief().risked()) {
-            if (isFirm(risked) && !isPaidAhead(risked)) {
+            if (node.books().reliesAlone(risked) && !isPaidAhead(risked)) {
                 settle(risked, 0);
             }
         }
@@ -244,11 +243,6 @@ final class Dealings {
                 || ageSeconds(held) > ASKS_SECONDS && node.books().firm().freeAfterMicros(held.lock.id()) < 0;
     }
 
-    /** Whether a lock can be relied on without anybody's word. */
-    private boolean isFirm(Hash lock) {
-        return node.books().relies(lock, node.books().own(), new TreeMap<>(), name -> 0);
-    }
-
     private Settled mine(Hash lock) {
         return node.mine(node.books().lock(lock).map(MoneyLock::amountMicros).orElse(0L));
     }
@@ -313,7 +307,7 @@ final class Dealings {
             return false;
         }
         boolean isContested = node.books().hasRival(id);
-        if (node.belief().riskOf(id).isPresent() && !isContested || isFirm(id)) {
+        if (node.belief().riskOf(id).isPresent() && !isContested || node.books().reliesAlone(id)) {
             return true;
         }
         MoneyLock lock = known.get();

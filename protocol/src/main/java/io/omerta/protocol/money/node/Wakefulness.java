@@ -1,6 +1,5 @@
 package io.omerta.protocol.money.node;
 
-import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,12 +51,7 @@ final class Wakefulness {
         if (!setup.isSmall()) {
             return setup.companions();
         }
-        Belief belief = node.belief();
-        long believed = belief.known().stream()
-                .filter(peer ->
-                        !peer.equals(node.identity().peerId()) && belief.believedMicros(peer, node.nowSeconds()) > 0)
-                .count();
-        return (int) Math.min(setup.companions(), believed);
+        return node.belief().othersBelieved(node.identity().peerId(), setup.companions(), node.nowSeconds());
     }
 
     private void wake(long seconds) {

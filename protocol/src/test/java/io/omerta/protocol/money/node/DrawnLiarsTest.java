@@ -100,7 +100,7 @@ class DrawnLiarsTest {
                 end(lock);
             } else if (runs || beginning.compareTo(Beginning.SOON) >= 0 && dealings.risk(lock)) {
                 servedMinutes.merge(lock, 1L, Long::sum);
-                if (victim.money.books().relies(lock, victim.money.books().own(), new LinkedHashMap<>(), name -> 0)) {
+                if (victim.money.books().reliesAlone(lock)) {
                     relied.add(lock);
                 }
             }

@@ -211,7 +211,7 @@ final class Sale {
         long now = seller.clock(seconds);
         relied = books.relies(lock.id(), opinion.settled(), opinion.said(), peer -> seller.belief()
                 .answerMicros(lock.id(), peer, opinion.said().getOrDefault(peer, false), now));
-        reliedOnOthers = relied && !books.relies(lock.id(), books.own(), new TreeMap<>(), peer -> 0);
+        reliedOnOthers = relied && !books.reliesAlone(lock.id());
         if (relied && voicesCarry && !books.firm().counts(lock.id())) {
             List<PeerId> voices = new ArrayList<>();
             opinion.said().forEach((peer, counts) -> {

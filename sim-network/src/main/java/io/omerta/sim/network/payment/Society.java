@@ -1,5 +1,6 @@
 package io.omerta.sim.network.payment;
 
+import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Hearsay;
 import io.omerta.protocol.money.Jury;
@@ -227,11 +228,8 @@ final class Society {
     /** As in a small network of nodes, who believes fewer than its companions needs no more answers than it can get. */
     private static Jury jury(PaymentPeer asking, long seconds) {
         long now = asking.clock(seconds);
-        long believed = asking.belief().known().stream()
-                .filter(name -> asking.belief().believedMicros(name, now) > 0)
-                .limit(MoneySetup.COMPANIONS)
-                .count();
-        return Jury.of(asking.id(), asking.belief(), (int) believed, now);
+        Belief belief = asking.belief();
+        return Jury.of(asking.id(), belief, belief.othersBelieved(asking.id(), MoneySetup.COMPANIONS, now), now);
     }
 
     /** How much of the belief in a jury is in names of the attacker, rounded down. */
