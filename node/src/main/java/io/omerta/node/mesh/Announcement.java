@@ -127,14 +127,15 @@ record Announcement(
 
     /** Whether the peer signed it, and it still holds; one that would hold for much too long does not. */
     boolean holds(long nowMillis, Verifier verifier) {
-        return expiresAtMillis >= nowMillis
-                && expiresAtMillis <= nowMillis + 2 * LIFETIME_MILLIS
-                && verifier.verify(
-                        peer,
-                        new Sha256Hasher()
-                                .hash(
-                                        DOMAIN,
-                                        statement(peer, machineKey, addresses, relays, sequence, expiresAtMillis)),
-                        signature);
+        return expiresAtMillis >= nowMillis && expiresAtMillis <= nowMillis + 2 * LIFETIME_MILLIS && isTrue(verifier);
+    }
+
+    /** Whether the peer signed it. */
+    boolean isTrue(Verifier verifier) {
+        return verifier.verify(
+                peer,
+                new Sha256Hasher()
+                        .hash(DOMAIN, statement(peer, machineKey, addresses, relays, sequence, expiresAtMillis)),
+                signature);
     }
 }

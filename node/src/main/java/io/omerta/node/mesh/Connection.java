@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that there is with one peer: sessions, which come and go with their keys, the path, the messages in both directions, and
- * the attempts to reach it, which never end.
+ * the attempts to reach it, which never end once it was met.
  */
 final class Connection {
     private static final long SECOND = 1_000_000_000;
@@ -50,6 +50,7 @@ final class Connection {
     private byte @Nullable [] machineKey;
     private long latestHello = -1;
     private boolean up;
+    private long wantedUntil;
     private long lookAfterAt;
 
     /** When an earlier life of the peer was first heard of during the present one; 0 if it was not. */
@@ -86,6 +87,21 @@ final class Connection {
 
     boolean isUp() {
         return up;
+    }
+
+    /** Whether there was a session with the peer. */
+    boolean isMet() {
+        return sessions.isAcquainted();
+    }
+
+    /** The peer is to be looked for until a time, at least. */
+    void want(long until) {
+        wantedUntil = Math.max(wantedUntil, until);
+    }
+
+    /** Whether the peer was never met, and nobody wants it any more. */
+    boolean isFutile(long now) {
+        return !isMet() && now > wantedUntil;
     }
 
     /** Whether the peer can be reached without a relay. */
@@ -136,12 +152,16 @@ final class Connection {
         return pulse.heardAt();
     }
 
-    /** The peer has said where it is, in a statement that others pass on. */
-    void announced(Announcement announcement) {
+    /**
+     * The peer has said where it is, in a statement that others pass on.
+     *
+     * @param untilMillis how long it is to be looked for there
+     */
+    void announced(Announcement announcement, long untilMillis) {
         if (!up) {
             machineKey = announcement.machineKey().toByteArray();
         }
-        reachability.announce(announcement.addresses(), announcement.expiresAtMillis());
+        reachability.announce(announcement.addresses(), untilMillis);
     }
 
     /** Leaves it to the peer to begin, until a time. */
@@ -163,6 +183,7 @@ final class Connection {
             context.release(session.localIndex); // from before the peer began anew
             return;
         }
+        boolean unnoticed = up && sessions.isNewLife(session);
         if (sessions.isNewLife(session)) {
             if (sessions.isAcquainted()) {
                 outbox.restart();
@@ -179,6 +200,9 @@ final class Connection {
         }
         heard(from, now);
         path.ping(now);
+        if (unnoticed) {
+            handler.beganAnew(this);
+        }
     }
 
     /**

@@ -15,6 +15,12 @@ final class Connections {
     private static final long INCOMING_BYTES_MAX = 48 << 20;
     private static final long OUTGOING_BYTES_MAX = 80 << 20;
 
+    /** For how long a peer that was never met is looked for after it was wanted: its messages are given up by then. */
+    private static final long WANTED = 120_000_000_000L;
+
+    /** Peers of which nothing is known that begin to be looked for, in a second. */
+    private static final double UNKNOWN_PER_SECOND = 64;
+
     private final Backlog incoming = new Backlog(INCOMING_BYTES_MAX);
     private final Backlog outgoing = new Backlog(OUTGOING_BYTES_MAX);
     private final Displaced displaced = new Displaced();
@@ -24,6 +30,7 @@ final class Connections {
     private final Function<PeerId, @Nullable Announcement> announcement;
     private final Map<PeerId, Connection> byPeer = new LinkedHashMap<>();
     private final Map<InetSocketAddress, Connection> byPath = new HashMap<>();
+    private final TokenBucket unknown;
     private long firstMessage;
 
     /**
@@ -39,6 +46,7 @@ final class Connections {
         this.agenda = agenda;
         this.begin = begin;
         this.announcement = announcement;
+        this.unknown = new TokenBucket(UNKNOWN_PER_SECOND, agenda.now());
     }
 
     /** All there are, at any time. */
@@ -49,6 +57,11 @@ final class Connections {
     /** A copy, for those who may change what there is meanwhile. */
     List<Connection> snapshot() {
         return List.copyOf(byPeer.values());
+    }
+
+    /** Those that can be reached. */
+    List<Connection> reached() {
+        return byPeer.values().stream().filter(Connection::isUp).toList();
     }
 
     @Nullable
@@ -113,17 +126,71 @@ final class Connections {
     /** The connection to a peer, a new one if it is known where the peer may be, or null. */
     @Nullable
     Connection find(PeerId peer) {
-        Connection known = byPeer.get(peer);
-        Announcement announced = announcement.apply(peer);
-        if (known != null || announced == null) {
-            return known;
+        Connection connection = byPeer.get(peer);
+        Announcement announced = connection == null ? announcement.apply(peer) : null;
+        if (announced != null) {
+            connection = place(announced, announced.expiresAtMillis());
         }
-        Connection connection = getOrBegin(peer, null);
         if (connection != null) {
-            connection.announced(announced);
+            connection.want(agenda.now() + WANTED);
+        }
+        return connection;
+    }
+
+    /** The same, and a new one also if neighbours can be asked where the peer is; no neighbour gives way to that. */
+    @Nullable
+    Connection findOrAsk(PeerId peer) {
+        if (!byPeer.containsKey(peer)
+                && announcement.apply(peer) == null
+                && !peer.equals(context.identity.peerId())
+                && (byPeer.size() < context.settings.connectionsMax()
+                        || !byPeer.values().stream().allMatch(Connection::isUp))
+                && byPeer.values().stream().anyMatch(Connection::isUp)
+                && unknown.take(agenda.now())) {
+            getOrBegin(peer, null);
+        }
+        return find(peer);
+    }
+
+    /** Looks for a peer where it has said that it is, until a time in milliseconds since 1970, whenever the statement ends. */
+    void lookFor(Announcement announced, long untilMillis) {
+        Connection connection = place(announced, untilMillis);
+        if (connection != null) {
+            connection.want(agenda.now() + (untilMillis - context.surroundings.epochMillis()) * 1_000_000);
+        }
+    }
+
+    private @Nullable Connection place(Announcement announced, long untilMillis) {
+        Connection connection = getOrBegin(announced.peer(), null);
+        if (connection != null) {
+            connection.announced(announced, untilMillis);
             wake(connection);
         }
         return connection;
+    }
+
+    /** Looks no longer for a peer that was never met, unless a message waits for it. */
+    void giveUp(PeerId peer) {
+        Connection connection = byPeer.get(peer);
+        if (connection != null && !connection.isMet() && connection.outbox.queuedBytes() == 0) {
+            forget(connection);
+        }
+    }
+
+    /** Lets each connection do what is due, and gives when the next one has something to do. */
+    long tick(long now) {
+        long next = Long.MAX_VALUE;
+        for (Connection connection : snapshot()) {
+            if (connection.isFutile(now)) {
+                forget(connection);
+                continue;
+            }
+            if (connection.wakeAt(now) <= now) {
+                connection.tick(now);
+            }
+            next = Math.min(next, connection.wakeAt(now));
+        }
+        return next;
     }
 
     /** Gives a session that its peer has proved to hold to the connection with that peer. */

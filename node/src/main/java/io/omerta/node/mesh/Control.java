@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message with which nodes help each other through routers. All have the same fields; those that a type has no use for are
+ * A message with which nodes help each other to find peers and to get through routers. All have the same fields; those that a type has no use for are
  * zero.
  *
  * @param type one of the constants
@@ -51,6 +51,9 @@ record Control(byte type, long number, int detail, PeerId peer, List<InetSocketA
     /** Begin with attempt {@code number} now. */
     static final byte GO = 11;
 
+    /** Please send the announcement of {@code peer}, if you have one. */
+    static final byte WHERE = 12;
+
     static final int ADDRESSES_MAX = 16;
 
     private static final PeerId NOBODY = PeerId.of(new byte[PeerId.BYTES]);
@@ -71,6 +74,11 @@ record Control(byte type, long number, int detail, PeerId peer, List<InetSocketA
 
     static Control of(byte type, long number, int detail, List<InetSocketAddress> addresses) {
         return new Control(type, number, detail, NOBODY, addresses);
+    }
+
+    /** Whether it speaks of a third party. */
+    boolean hasPeer() {
+        return !peer.equals(NOBODY);
     }
 
     byte[] encode() {
@@ -98,7 +106,7 @@ record Control(byte type, long number, int detail, PeerId peer, List<InetSocketA
         byte[] peer = new byte[PeerId.BYTES];
         from.get(peer);
         int count = from.get();
-        if (type < RESERVE || type > GO || count < 0 || count > ADDRESSES_MAX) {
+        if (type < RESERVE || type > WHERE || count < 0 || count > ADDRESSES_MAX) {
             return null;
         }
         List<InetSocketAddress> addresses = new ArrayList<>();

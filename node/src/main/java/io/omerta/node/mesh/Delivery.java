@@ -53,17 +53,30 @@ final class Delivery implements MessageHandler {
                 }
             }
             case MessageKind.ANNOUNCEMENTS -> neighbourhood.learn(content, from, agenda.now());
-            default -> {
-                traversal.received(from, content, agenda.now());
-                agenda.wakeNow();
-            }
+            default -> help(from, Control.decode(content));
         }
+    }
+
+    private void help(Connection from, @Nullable Control control) {
+        if (control == null) {
+            context.drop(Drop.MALFORMED);
+        } else if (control.type() == Control.WHERE) {
+            neighbourhood.asked(from, control.peer(), agenda.now());
+        } else {
+            traversal.received(from, control, agenda.now());
+        }
+        agenda.wakeNow();
     }
 
     @Override
     public void joined(Connection connection) {
-        neighbourhood.joined(connection, agenda.now());
+        neighbourhood.greet(connection, agenda.now());
         context.effects.joined(connection.peer);
+    }
+
+    @Override
+    public void beganAnew(Connection connection) {
+        neighbourhood.greet(connection, agenda.now());
     }
 
     @Override

@@ -20,6 +20,13 @@ final class Detection {
     private static final long REPORT_LIFETIME = 120 * SECOND;
     private static final long EVIDENCE_LIFETIME = 600 * SECOND;
     private static final long CHECK_PATIENCE = 3 * SECOND;
+
+    /** For how long a router may let in what answers an earlier life of this node; RFC 4787 recommends five minutes. */
+    private static final long ROUTER_MEMORY = 300 * SECOND;
+
+    /** Enough to find out again what has just run out. */
+    private static final long GRACE = 15 * SECOND;
+
     private static final int NETWORKS_MAX = 64;
     private static final int AGREEING_MIN = 2;
     private static final int DIFFERING_MIN = 3;
@@ -32,12 +39,22 @@ final class Detection {
     /** By network of who reports, the latest last. */
     private final Map<ByteBuffer, Report> reports = new LinkedHashMap<>();
 
+    private final long begunAt;
     private long openUntil;
+
+    /** Like {@link #openUntil}, from what an earlier life may have caused: it is checked, and no reason to do without relays. */
+    private long presumedUntil;
+
     private long addressUntil;
     private long portUntil;
     private long token;
     private long checkUntil;
     private int fruitless;
+
+    /** @param now when this life of the node begins */
+    Detection(long now) {
+        this.begunAt = now;
+    }
 
     void observed(InetSocketAddress observer, InetSocketAddress seen, long now) {
         ByteBuffer network = Addresses.prefix(observer);
@@ -53,6 +70,7 @@ final class Detection {
     void reset() {
         reports.clear();
         openUntil = 0;
+        presumedUntil = 0;
         addressUntil = 0;
         portUntil = 0;
         checkUntil = 0;
@@ -61,7 +79,27 @@ final class Detection {
 
     /** Somebody to whose address nothing was sent has reached this node. */
     void reachedUnasked(long now) {
-        openUntil = now + EVIDENCE_LIFETIME;
+        if (now - begunAt < ROUTER_MEMORY) {
+            presumedUntil = now + EVIDENCE_LIFETIME;
+        } else {
+            openUntil = now + EVIDENCE_LIFETIME;
+        }
+    }
+
+    private boolean isOpen(long now) {
+        return now < openUntil
+                || (now < presumedUntil
+                        && now >= portUntil
+                        && (agreed(now) != null || seen(now).size() < AGREEING_MIN));
+    }
+
+    /**
+     * Whether nothing speaks against it that all are let in. A router that is open to all cannot be told from one that is open
+     * to known addresses where every member has been spoken to.
+     */
+    boolean mayBeOpen(long now) {
+        long until = Math.max(addressUntil, openUntil);
+        return isOpen(now) || (until != 0 && now < until + GRACE && now >= portUntil);
     }
 
     /**
@@ -71,7 +109,9 @@ final class Detection {
      */
     boolean isReachable(Collection<InetSocketAddress> local, long now) {
         InetSocketAddress agreed = agreed(now);
-        return now < openUntil || (agreed != null && local.contains(agreed) && now >= portUntil);
+        return now < openUntil
+                || (isOpen(now) && seen(now).stream().anyMatch(local::contains))
+                || (agreed != null && local.contains(agreed) && now >= portUntil);
     }
 
     private List<InetSocketAddress> seen(long now) {
@@ -106,7 +146,7 @@ final class Detection {
             return seen(now).size() >= DIFFERING_MIN ? NatType.SYMMETRIC : NatType.UNKNOWN;
         }
         boolean own = local.contains(agreed);
-        if (now < openUntil) {
+        if (isOpen(now)) {
             return own ? NatType.PUBLIC : NatType.FULL_CONE;
         }
         if (now < addressUntil) {
@@ -153,7 +193,7 @@ final class Detection {
     boolean wantsCheck(long now) {
         if (checkUntil != 0 && now >= checkUntil) {
             checkUntil = 0;
-            fruitless += now < Math.max(openUntil, addressUntil) ? 0 : 1;
+            fruitless = now < Math.max(openUntil, addressUntil) ? 0 : fruitless + 1;
             if (fruitless >= FRUITLESS_CHECKS) {
                 fruitless = 0;
                 portUntil = now + EVIDENCE_LIFETIME;
@@ -177,11 +217,10 @@ final class Detection {
         if (checkUntil == 0 || answer != token) {
             return;
         }
-        fruitless = 0;
         if (contacted) {
             addressUntil = now + EVIDENCE_LIFETIME;
         } else {
-            openUntil = now + EVIDENCE_LIFETIME;
+            reachedUnasked(now);
         }
     }
 

@@ -7,6 +7,9 @@ import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.Verifier;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -97,7 +100,8 @@ final class MeshContext {
     /** Sends a datagram to an address or to what a {@link StandIn} stands for. */
     void send(InetSocketAddress to, byte[] content, int length) {
         if (!StandIn.is(to)) {
-            if (content[Datagram.TYPE_AT] < Datagram.DATA) {
+            byte type = content[Datagram.TYPE_AT];
+            if (type < Datagram.DATA || type == Datagram.CALL) { // all others go where something has come from
                 contacts.add(to);
             }
             effects.send(to, content, length);
@@ -126,6 +130,16 @@ final class MeshContext {
 
     long randomLong() {
         return ByteBuffer.wrap(randomBytes(Long.BYTES)).getLong();
+    }
+
+    /** At most so many of some things, drawn at random. */
+    <T> List<T> drawn(int countMax, Collection<T> things) {
+        List<T> all = new ArrayList<>(things);
+        int count = Math.min(countMax, all.size());
+        for (int i = 0; i < count; i++) {
+            Collections.swap(all, i, i + (int) Long.remainderUnsigned(randomLong(), all.size() - i));
+        }
+        return List.copyOf(all.subList(0, count));
     }
 
     /** A time of about a duration: from three to five quarters of it, so that peers do not act in step. */

@@ -39,9 +39,8 @@ public final class MeshCore {
         this.agenda = new Agenda(now);
         this.connections = new Connections(context, agenda, this::begin, this::announcement);
         this.responder = new Responder(context, connections.all(), now);
-        this.neighbourhood = new Neighbourhood(context, connections::find, connections.all());
-        this.traversal = new Traversal(
-                context, connections::find, neighbourhood::relaysOf, neighbourhood::hasBothFamilies, connections.all());
+        this.neighbourhood = new Neighbourhood(context, connections);
+        this.traversal = new Traversal(context, connections, neighbourhood, now);
         this.delivery = new Delivery(context, agenda, connections, neighbourhood, traversal, requests);
         this.intake = new Intake(context, agenda, connections, responder, traversal);
     }
@@ -106,7 +105,7 @@ public final class MeshCore {
     /**
      * Sends a message. It is repeated until it has arrived, for at most a minute.
      *
-     * @return false if it is dropped: nobody knows where the peer is, too much is waiting for it, or it is longer than {@link
+     * @return false if it is dropped: it is not known where the peer is and nobody can be asked, too much is waiting for it, or it is longer than {@link
      *     #messageBytesMax}
      */
     public boolean send(long time, PeerId to, byte[] message) {
@@ -127,7 +126,7 @@ public final class MeshCore {
     /** @param message with its {@link MessageKind} */
     boolean queue(long time, PeerId to, byte[] content, byte[] message) {
         agenda.advance(time);
-        Connection connection = content.length > MessageKind.CONTENT_BYTES_MAX ? null : connections.find(to);
+        Connection connection = content.length > MessageKind.CONTENT_BYTES_MAX ? null : connections.findOrAsk(to);
         if (connection == null) {
             return false;
         }
@@ -144,7 +143,7 @@ public final class MeshCore {
      */
     public long request(long time, PeerId to, byte[] content, long timeoutNanos) {
         agenda.advance(time);
-        Connection connection = connections.find(to);
+        Connection connection = connections.findOrAsk(to);
         long request = connection == null ? 0 : requests.add(connection, time + timeoutNanos);
         if (connection != null && request != 0) {
             agenda.wakeBy(time + timeoutNanos);
@@ -219,12 +218,7 @@ public final class MeshCore {
         neighbourhood.tick(time);
         requests.expire(time, context.effects);
         long next = Math.min(neighbourhood.wakeAt(), requests.wakeAt());
-        for (Connection connection : connections.snapshot()) {
-            if (connection.wakeAt(time) <= time) {
-                connection.tick(time);
-            }
-            next = Math.min(next, connection.wakeAt(time));
-        }
+        next = Math.min(next, connections.tick(time));
         next = Math.min(next, traversal.wakeAt());
         agenda.sleepUntil(responder.isWaiting() ? time : next);
     }
@@ -246,10 +240,7 @@ public final class MeshCore {
 
     /** The peers that can be reached. */
     public List<PeerId> peers() {
-        return connections.snapshot().stream()
-                .filter(Connection::isUp)
-                .map(connection -> connection.peer)
-                .toList();
+        return connections.reached().stream().map(connection -> connection.peer).toList();
     }
 
     /** Where a connected peer is, or null. */
@@ -258,7 +249,7 @@ public final class MeshCore {
         return connection == null || !connection.isUp() ? null : connection.path();
     }
 
-    /** What is known of where peers are, to be stored and given to {@link #recall} of a later mesh. */
+    /** Where peers are that were met, to be stored and given to {@link #recall} of a later mesh. */
     public byte[] remember() {
         return neighbourhood.remember();
     }
@@ -266,7 +257,7 @@ public final class MeshCore {
     /** Takes what {@link #remember} gave; bytes that are something else are ignored. */
     public void recall(long time, byte[] remembered) {
         agenda.advance(time);
-        neighbourhood.learn(remembered, null, time);
+        neighbourhood.recall(remembered);
         agenda.wakeNow();
     }
 

@@ -12,6 +12,9 @@ interface MessageHandler {
 
     void left(Connection connection);
 
+    /** A peer has begun another life before it was missed. */
+    void beganAnew(Connection connection);
+
     /** A connection uses another path. */
     void moved(Connection connection, @Nullable InetSocketAddress before, InetSocketAddress after);
 

@@ -4,10 +4,9 @@ import io.omerta.protocol.wire.PeerId;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Finds peers: from given addresses, and by passing on signed announcements of where everybody is. */
@@ -22,10 +21,14 @@ final class Neighbourhood {
 
     private static final int FANOUT = 8;
 
+    /** How many neighbours are asked at once where a peer is. */
+    private static final int ASKED = 3;
+
     private final MeshContext context;
-    private final Function<PeerId, @Nullable Connection> find;
-    private final Map<PeerId, Connection> connections;
+    private final Connections connections;
     private final PeerBook book;
+    private final NeighbourSearch search;
+    private final Acquaintances acquaintances;
     private final OwnAddresses addresses;
     private final List<Seed> seeds = new ArrayList<>();
     private List<InetSocketAddress> announced = List.of();
@@ -33,19 +36,15 @@ final class Neighbourhood {
     private @Nullable Announcement own;
     private long announceAt;
 
-    /**
-     * @param find gives the connection to a peer, a new one if it is known where the peer may be
-     * @param connections all there are
-     */
-    Neighbourhood(
-            MeshContext context, Function<PeerId, @Nullable Connection> find, Map<PeerId, Connection> connections) {
+    Neighbourhood(MeshContext context, Connections connections) {
         this.context = context;
-        this.find = find;
         this.connections = connections;
         this.book = new PeerBook(context, peer -> {
             Connection connection = connections.get(peer);
-            return connection != null && connection.path() != null;
+            return connection != null && connection.isMet();
         });
+        this.search = new NeighbourSearch(context, connections, book);
+        this.acquaintances = new Acquaintances(context, connections, book);
         this.addresses = new OwnAddresses(context.settings.advertised());
     }
 
@@ -68,7 +67,9 @@ final class Neighbourhood {
     }
 
     void tick(long now) {
-        seeds.forEach(seed -> seed.tick(now, connections));
+        seeds.forEach(seed -> seed.tick(now, connections.all()));
+        acquaintances.tick(now);
+        search.tick(now);
         if (now >= announceAt) {
             announceAt = now + RENEWAL;
             announced = addresses.toAnnounce();
@@ -84,7 +85,7 @@ final class Neighbourhood {
     }
 
     long wakeAt() {
-        return seeds.stream().mapToLong(Seed::wakeAt).reduce(announceAt, Math::min);
+        return seeds.stream().mapToLong(Seed::wakeAt).reduce(Math.min(announceAt, search.wakeAt()), Math::min);
     }
 
     /** A peer says where this node is. When that makes a difference, the others are told. */
@@ -126,63 +127,70 @@ final class Neighbourhood {
         seeds.forEach(seed -> seed.reached(peer, path));
     }
 
-    void joined(Connection connection, long now) {
-        List<Announcement> greeting = new ArrayList<>(book.sample());
+    /** Tells a peer of others: first of those who can be reached, since it tries them in this order. */
+    void greet(Connection connection, long now) {
+        Map<PeerId, Announcement> others = new LinkedHashMap<>();
+        for (Connection other : Crowding.mixed(connections.reached(), context)) {
+            if (other != connection && others.size() < PeerBook.SAMPLE) {
+                others.computeIfAbsent(other.peer, book::get);
+            }
+        }
+        List<Announcement> greeting = new ArrayList<>(others.values());
+        greeting.addAll(book.drawn(PeerBook.SAMPLE - others.size(), peer -> !others.containsKey(peer)));
         if (own != null) {
             greeting.add(own);
         }
         send(connection, greeting, now);
     }
 
-    /**
-     * Takes announcements, looks for peers that are new and passes on what is.
-     *
-     * @param from who sent them, or null
-     */
-    void learn(byte[] encoded, @Nullable Connection from, long now) {
-        List<Announcement> received = PeerBook.decode(encoded);
-        if (received == null) {
-            context.drop(Drop.MALFORMED);
-            return;
+    /** Asks some neighbours where a peer is, if that is not known. */
+    void ask(PeerId wanted, long now) {
+        if (book.get(wanted) == null) {
+            Crowding.mixed(connections.reached(), context).stream()
+                    .limit(ASKED)
+                    .forEach(neighbour -> neighbour.tell(Control.of(Control.WHERE, 0, 0, wanted), now));
         }
-        List<Announcement> news = received.stream()
-                .filter(announcement -> from == null || from.announcements.take(now))
+    }
+
+    /** A neighbour asks where a peer is. */
+    void asked(Connection by, PeerId wanted, long now) {
+        Announcement announcement = book.get(wanted);
+        if (announcement != null && by.announcements.take(now)) {
+            send(by, List.of(announcement), now);
+        }
+    }
+
+    /** Takes announcements, looks for peers that are new and passes on what is. */
+    void learn(byte[] encoded, Connection from, long now) {
+        List<Announcement> news = decode(encoded).stream()
+                .filter(announcement -> from.announcements.take(now))
                 .filter(book::learn)
                 .toList();
         for (Announcement announcement : news) {
             Connection known = connections.get(announcement.peer());
             if (known != null) {
-                known.announced(announcement);
-            } else if (connections.size() < context.settings.neighbours()) {
-                lookFor(announcement.peer(), from != null, now);
+                known.announced(announcement, announcement.expiresAtMillis());
             }
         }
         if (!news.isEmpty()) {
+            search.heardOf(news, now);
             spread(news, from, now);
         }
     }
 
-    /**
-     * Begins to look for a peer.
-     *
-     * @param mutual whether the peer probably learns of this node now, too: then the one with the lower key begins, since one
-     *     handshake is enough
-     */
-    private void lookFor(PeerId peer, boolean mutual, long now) {
-        Connection connection = find.apply(peer);
-        if (connection != null && mutual && context.identity.peerId().compareTo(peer) > 0) {
-            connection.lookLater(now + SETTLING);
+    private List<Announcement> decode(byte[] encoded) {
+        List<Announcement> announcements = PeerBook.decode(encoded);
+        if (announcements == null) {
+            context.drop(Drop.MALFORMED);
+            return List.of();
         }
+        return announcements;
     }
 
     private void spread(List<Announcement> news, @Nullable Connection except, long now) {
-        List<Connection> others = new ArrayList<>(connections.values());
-        others.removeIf(connection -> connection == except || !connection.isUp());
-        int count = Math.min(FANOUT, others.size());
-        for (int i = 0; i < count; i++) {
-            Collections.swap(others, i, i + (int) Long.remainderUnsigned(context.randomLong(), others.size() - i));
-            send(others.get(i), news, now);
-        }
+        List<Connection> others = new ArrayList<>(connections.reached());
+        others.remove(except);
+        context.drawn(FANOUT, others).forEach(other -> send(other, news, now));
     }
 
     private static void send(Connection to, List<Announcement> announcements, long now) {
@@ -190,6 +198,13 @@ final class Neighbourhood {
     }
 
     byte[] remember() {
-        return PeerBook.encode(book.sample());
+        return PeerBook.encode(acquaintances.best());
+    }
+
+    /** Takes what {@link #remember} gave in an earlier life. */
+    void recall(byte[] remembered) {
+        List<Announcement> stored = decode(remembered);
+        stored.forEach(book::learn);
+        acquaintances.recall(stored);
     }
 }

@@ -5,13 +5,15 @@ import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Where this node is, as others see it. Of each family of addresses that counts which is reported from most networks, and by
@@ -28,6 +30,9 @@ final class OwnAddresses {
     private final List<InetSocketAddress> advertised;
     private final Map<Observer, Report> reports = new LinkedHashMap<>();
 
+    /** By whether it is of IPv4. */
+    private final Map<Boolean, InetSocketAddress> chosen = new HashMap<>();
+
     OwnAddresses(List<InetSocketAddress> advertised) {
         this.advertised = advertised;
     }
@@ -40,30 +45,58 @@ final class OwnAddresses {
         reports.values().removeIf(report -> now - report.at > LIFETIME_NANOS);
         reports.put(observer, new Report(address, Addresses.prefix(from), now));
         if (reports.size() > OBSERVERS_MAX) {
-            reports.remove(reports.keySet().iterator().next());
+            forgetOne();
         }
+        choose(true);
+        choose(false);
+    }
+
+    /** The oldest report of the network with most: names are free. */
+    private void forgetOne() {
+        Map<ByteBuffer, Integer> counts = new HashMap<>();
+        reports.values().forEach(report -> counts.merge(report.network, 1, Integer::sum));
+        int most = Collections.max(counts.values());
+        reports.entrySet().stream()
+                .filter(entry -> counts.getOrDefault(entry.getValue().network, 0) == most)
+                .findFirst()
+                .ifPresent(entry -> reports.remove(entry.getKey()));
     }
 
     /** What to tell others: at most one address that was observed of each family, and those that were configured. */
     List<InetSocketAddress> toAnnounce() {
-        List<InetSocketAddress> addresses = new ArrayList<>(advertised);
-        for (boolean ipv4 : new boolean[] {true, false}) {
-            Map<InetSocketAddress, Integer> votes = new LinkedHashMap<>();
-            Map<InetSocketAddress, Set<ByteBuffer>> networks = new HashMap<>();
-            reports.forEach((observer, report) -> {
-                if (observer.ipv4 == ipv4) {
-                    votes.merge(report.address, 1, Integer::sum);
-                    networks.computeIfAbsent(report.address, address -> new HashSet<>())
-                            .add(report.network);
-                }
-            });
-            votes.keySet().stream()
-                    .max(Comparator.<InetSocketAddress>comparingInt(address ->
-                                    networks.getOrDefault(address, Set.of()).size())
-                            .thenComparingInt(address -> votes.getOrDefault(address, 0)))
-                    .filter(address -> !addresses.contains(address))
-                    .ifPresent(addresses::add);
+        return Stream.concat(advertised.stream(), Stream.of(true, false).map(chosen::get))
+                .filter(Objects::nonNull)
+                .distinct()
+                .limit(Announcement.ADDRESSES_MAX)
+                .toList();
+    }
+
+    /** Each change is told to the whole network, so the address stays as long as no other is better. */
+    private void choose(boolean ipv4) {
+        Map<InetSocketAddress, List<ByteBuffer>> voices = new LinkedHashMap<>();
+        reports.forEach((observer, report) -> {
+            if (observer.ipv4 == ipv4) {
+                voices.computeIfAbsent(report.address, none -> new ArrayList<>())
+                        .add(report.network);
+            }
+        });
+        Comparator<InetSocketAddress> bySupport = Comparator.comparing(
+                address -> voices.getOrDefault(address, List.of()),
+                Comparator.<List<ByteBuffer>>comparingInt(networks -> new HashSet<>(networks).size())
+                        .thenComparingInt(List::size));
+        InetSocketAddress best = voices.keySet().stream().max(bySupport).orElse(null);
+        InetSocketAddress before = chosen.get(ipv4);
+        if (best == null) {
+            chosen.remove(ipv4);
+        } else if (before == null || (bySupport.compare(best, before) > 0 && !isOneOfMany(before, voices))) {
+            chosen.put(ipv4, best);
         }
-        return addresses.subList(0, Math.min(Announcement.ADDRESSES_MAX, addresses.size()));
+    }
+
+    /** Whether each peer sees another port of the same router: then one is as good as another, also one that is over. */
+    private static boolean isOneOfMany(InetSocketAddress address, Map<InetSocketAddress, List<ByteBuffer>> voices) {
+        return voices.size() > 1
+                && voices.values().stream().allMatch(networks -> networks.size() == 1)
+                && voices.keySet().stream().anyMatch(seen -> seen.getAddress().equals(address.getAddress()));
     }
 }

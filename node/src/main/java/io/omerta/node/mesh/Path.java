@@ -53,8 +53,8 @@ final class Path {
 
     /** The peer has sent something from an address; if that may be a better path, it is asked whether it receives there. */
     void consider(InetSocketAddress from, boolean latest, long now) {
-        if (reachability.isBetter(from, latest, pulse.isDoubtful(now)) && reachability.challenge(from)) {
-            challenge();
+        if (reachability.isBetter(from, latest, pulse.isDoubtful(now)) && reachability.challenge(from, now)) {
+            challenge(now);
         }
     }
 
@@ -73,8 +73,8 @@ final class Path {
         }
     }
 
-    private void challenge() {
-        InetSocketAddress address = reachability.nextChallenge();
+    private void challenge(long now) {
+        InetSocketAddress address = reachability.nextChallenge(now);
         if (address != null) {
             frames.ping(address, reachability.token(), 0);
         }
@@ -97,7 +97,7 @@ final class Path {
         if (session.finish != null) {
             context.send(address, session.finish, session.finish.length);
         }
-        challenge();
+        challenge(now);
         if (pulse.isDue(now)) {
             ping(now);
         } else if (!pulse.isUnanswered()) {

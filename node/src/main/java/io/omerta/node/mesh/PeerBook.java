@@ -8,7 +8,6 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +39,12 @@ final class PeerBook {
                 : announcement;
     }
 
+    /** What a peer has said last, also if that holds no longer. */
+    @Nullable
+    Announcement latest(PeerId peer) {
+        return announcements.get(peer);
+    }
+
     /** Notes an announcement if it is true and later than what is known of the peer; says whether it is. */
     boolean learn(Announcement announcement) {
         PeerId peer = announcement.peer();
@@ -60,16 +65,12 @@ final class PeerBook {
         return true;
     }
 
-    /** Some announcements that still hold, drawn at random. */
-    List<Announcement> sample() {
+    /** At most so many announcements that still hold, of some of the peers, drawn at random. */
+    List<Announcement> drawn(int countMax, Predicate<PeerId> among) {
         long nowMillis = context.surroundings.epochMillis();
         List<Announcement> all = new ArrayList<>(announcements.values());
-        all.removeIf(announcement -> announcement.expiresAtMillis() < nowMillis);
-        int count = Math.min(SAMPLE, all.size());
-        for (int i = 0; i < count; i++) {
-            Collections.swap(all, i, i + (int) Long.remainderUnsigned(context.randomLong(), all.size() - i));
-        }
-        return List.copyOf(all.subList(0, count));
+        all.removeIf(announcement -> announcement.expiresAtMillis() < nowMillis || !among.test(announcement.peer()));
+        return context.drawn(countMax, all);
     }
 
     static byte[] encode(Collection<Announcement> announcements) {

@@ -16,6 +16,12 @@ final class Reachability {
     private static final int ADDRESSES_MAX = 8;
     private static final int TRIES_MAX = 8;
 
+    /**
+     * For how long a challenge is not given up for another. A challenge and its answer are datagrams, too: where many ways are
+     * open between two peers, each would cause two more.
+     */
+    private static final long HOLD_NANOS = 1_000_000_000;
+
     private final MeshContext context;
 
     /** Where it once was, the latest last, and where others say that it is. */
@@ -25,6 +31,8 @@ final class Reachability {
     private long announcedUntilMillis;
     private @Nullable InetSocketAddress path;
     private @Nullable InetSocketAddress challenged;
+    private @Nullable InetSocketAddress waiting;
+    private long heldUntil;
     private long token;
     private int tries;
 
@@ -42,6 +50,7 @@ final class Reachability {
         path = address;
         know(address);
         challenged = null;
+        waiting = null;
     }
 
     /** The peer is said to be there, until a time in milliseconds since 1970. */
@@ -87,12 +96,20 @@ final class Reachability {
         return StandIn.isRoute(from) ? latest && (StandIn.isRoute(path) || doubtful) : latest || StandIn.isRoute(path);
     }
 
-    /** Begins to ask whether the peer receives at an address; gives false if it is being asked already. */
-    boolean challenge(InetSocketAddress address) {
+    /** Begins to ask whether the peer receives at an address; gives false if it is being asked already, or has to wait. */
+    boolean challenge(InetSocketAddress address, long now) {
         if (address.equals(challenged)) {
+            waiting = null;
+            return false;
+        }
+        boolean sparesARelay = StandIn.isRoute(challenged) && !StandIn.isRoute(address);
+        if (challenged != null && now < heldUntil && !sparesARelay) {
+            waiting = address;
             return false;
         }
         challenged = address;
+        waiting = null;
+        heldUntil = now + HOLD_NANOS;
         token = context.randomLong();
         tries = 0;
         return true;
@@ -100,7 +117,10 @@ final class Reachability {
 
     /** The address to be asked, or null; each call is a try. */
     @Nullable
-    InetSocketAddress nextChallenge() {
+    InetSocketAddress nextChallenge(long now) {
+        if (waiting != null) {
+            challenge(waiting, now);
+        }
         if (challenged != null && ++tries > TRIES_MAX) {
             challenged = null;
         }

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /** What this node has of the relays of others: reservations, so that it can be reached, and routes to those who need one. */
 final class RelayClient {
@@ -18,12 +17,20 @@ final class RelayClient {
     private static final long ASK_AGAIN = 10 * SECOND;
     private static final double RENEWAL = 0.875;
     private static final long REFUSED_FOR = 60 * SECOND;
+    private static final long ANSWER = 2 * SECOND;
+
+    /** How often a relay is asked whether it still relays: it may have begun anew, or been turned off. */
+    private static final long CONFIRMATION = 60 * SECOND;
 
     /** A peer that may relay for this node. */
     private static final class Helper {
         /** Whether it was asked for anything: what others say is not listened to. */
         private boolean asked;
 
+        /** Whether it was asked for a reservation, and has not answered. */
+        private boolean reserving;
+
+        private long answerBy;
         private long until;
         private long renewAt;
         private long askAt;
@@ -31,17 +38,14 @@ final class RelayClient {
 
     private final MeshContext context;
     private final Map<PeerId, Connection> connections;
-    private final Predicate<PeerId> hasBothFamilies;
+    private final Neighbourhood neighbourhood;
     private final Map<PeerId, Helper> helpers = new LinkedHashMap<>();
 
-    /**
-     * @param connections all there are
-     * @param hasBothFamilies whether a peer can be reached over IPv4 and IPv6
-     */
-    RelayClient(MeshContext context, Map<PeerId, Connection> connections, Predicate<PeerId> hasBothFamilies) {
+    /** @param connections all there are */
+    RelayClient(MeshContext context, Map<PeerId, Connection> connections, Neighbourhood neighbourhood) {
         this.context = context;
         this.connections = connections;
-        this.hasBothFamilies = hasBothFamilies;
+        this.neighbourhood = neighbourhood;
     }
 
     /** The relays through which others can reach this node, those for everybody first. */
@@ -52,7 +56,7 @@ final class RelayClient {
                 relays.add(peer);
             }
         });
-        relays.sort(Comparator.comparing(hasBothFamilies::test).reversed());
+        relays.sort(Comparator.comparing(neighbourhood::hasBothFamilies).reversed());
         return List.copyOf(relays.subList(0, Math.min(Announcement.RELAYS_MAX, relays.size())));
     }
 
@@ -65,17 +69,29 @@ final class RelayClient {
     /** A peer relays for this node for some time. */
     void reserved(Connection from, int seconds, long now) {
         Helper helper = helpers.get(from.peer);
-        if (helper != null && helper.asked) {
+        if (helper != null && helper.reserving) {
+            helper.reserving = false;
             helper.until = now + seconds * SECOND;
-            helper.renewAt = now + (long) (RENEWAL * seconds * SECOND);
+            helper.renewAt = now + Math.min(CONFIRMATION, (long) (RENEWAL * seconds * SECOND));
         }
     }
 
-    /** @param reason number of a {@link Refusal} */
-    void refused(Connection from, int reason, long now) {
+    /** A peer does not relay for this node, or not to some other. */
+    void refused(Connection from, Control refusal, long now) {
         Helper helper = helpers.get(from.peer);
-        if (helper != null && reason != Refusal.NOT_RESERVED.number()) {
-            helper.askAt = now + (reason == Refusal.NOT_REACHABLE.number() ? ASK_AGAIN : REFUSED_FOR);
+        if (helper != null && !refusal.hasPeer()) {
+            helper.reserving = false;
+            helper.until = 0;
+            helper.askAt = now + (refusal.detail() == Refusal.NOT_REACHABLE.number() ? ASK_AGAIN : REFUSED_FOR);
+        }
+    }
+
+    /** A relay has ended a route. It does not say at which end there was a reason, so it is asked about this one. */
+    void closed(Connection from, Control closing, long now) {
+        context.routes.remove(closing.number(), from);
+        Helper helper = helpers.get(from.peer);
+        if (helper != null) {
+            helper.renewAt = Math.min(helper.renewAt, now);
         }
     }
 
@@ -113,25 +129,62 @@ final class RelayClient {
 
     /** @param wanted how many relays of any kind */
     private void reserve(int wanted, boolean hasOneFamily, long now) {
-        List<PeerId> relays = relays(now);
-        int missing = wanted - relays.size();
-        boolean lacksBoth = hasOneFamily && relays.stream().noneMatch(hasBothFamilies);
-        for (Connection connection : connections.values()) {
-            InetSocketAddress path = connection.path();
-            if (connection.isDirect() && path != null && Addresses.isGlobal(path)) {
-                Helper helper = helpers.computeIfAbsent(connection.peer, peer -> new Helper());
-                boolean joins = hasOneFamily && hasBothFamilies.test(connection.peer);
-                boolean due = helper.until > now
-                        ? now >= helper.renewAt && (wanted > 0 || joins)
-                        : missing > 0 || (lacksBoth && joins);
-                if (now >= helper.askAt && due) {
-                    missing -= helper.until > now ? 0 : 1;
-                    lacksBoth &= !joins;
-                    helper.asked = true;
-                    helper.askAt = now + ASK_AGAIN;
-                    connection.tell(Control.of(Control.RESERVE, 0, 0), now);
+        int missing = wanted;
+        boolean lacksBoth = hasOneFamily;
+        for (Connection relay : connections.values()) {
+            Helper helper = helpers.get(relay.peer);
+            if (helper != null && (helper.until > now || (helper.reserving && now < helper.answerBy))) {
+                boolean joins = hasOneFamily && neighbourhood.hasBothFamilies(relay.peer);
+                missing--;
+                lacksBoth &= !joins;
+                if (helper.until > now && now >= helper.renewAt && (wanted > 0 || joins)) {
+                    ask(relay, now);
                 }
             }
+        }
+        for (Connection candidate : candidates(missing > 0, lacksBoth, now)) {
+            boolean joins = lacksBoth && neighbourhood.hasBothFamilies(candidate.peer);
+            if (missing > 0 || joins) {
+                missing--;
+                lacksBoth &= !joins;
+                ask(candidate, now);
+            }
+        }
+    }
+
+    /**
+     * Who may be asked to become a relay: first those who name no relays themselves, and else at random, so that the load is
+     * spread and no names that came early have all the turns.
+     */
+    private List<Connection> candidates(boolean any, boolean ofBothFamilies, long now) {
+        List<Connection> candidates = new ArrayList<>();
+        if (any || ofBothFamilies) {
+            for (Connection connection : connections.values()) {
+                InetSocketAddress path = connection.path();
+                Helper helper = helpers.get(connection.peer);
+                if (connection.isDirect()
+                        && path != null
+                        && Addresses.isGlobal(path)
+                        && (helper == null || (helper.until <= now && now >= helper.askAt))
+                        && (any || neighbourhood.hasBothFamilies(connection.peer))) {
+                    candidates.add(connection);
+                }
+            }
+        }
+        return Crowding.mixed(candidates, context).stream()
+                .sorted(Comparator.comparing(
+                        candidate -> !neighbourhood.relaysOf(candidate.peer).isEmpty()))
+                .toList();
+    }
+
+    private void ask(Connection relay, long now) {
+        Helper helper = helpers.computeIfAbsent(relay.peer, peer -> new Helper());
+        if (now >= helper.askAt) {
+            helper.asked = true;
+            helper.reserving = true;
+            helper.answerBy = now + ANSWER;
+            helper.askAt = now + ASK_AGAIN;
+            relay.tell(Control.of(Control.RESERVE, 0, 0), now);
         }
     }
 }

@@ -29,7 +29,7 @@ final class RelayDesk {
         relay.limit(limits);
     }
 
-    /** @param reachable whether everybody reaches this node */
+    /** @param reachable whether strangers may reach this node */
     void reserve(Connection from, boolean reachable, long now) {
         Refusal refusal = take(from, reachable, now);
         if (refusal == null) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,34 +28,25 @@ final class Traversal {
 
     private final MeshContext context;
     private final Function<PeerId, @Nullable Connection> find;
-    private final Function<PeerId, List<PeerId>> relaysOf;
+    private final Neighbourhood neighbourhood;
     private final Map<PeerId, Connection> connections;
     private final RelayDesk desk;
     private final RelayClient client;
-    private final Detection ipv4 = new Detection();
-    private final Detection ipv6 = new Detection();
+    private final Detection ipv4;
+    private final Detection ipv6;
     private List<InetSocketAddress> local = List.of();
     private long wakeAt;
     private long hurriedUntil;
 
-    /**
-     * @param find gives the connection to a peer, a new one if it is known where the peer may be
-     * @param relaysOf which relays a peer says that it can be reached through
-     * @param hasBothFamilies whether a peer says that it can be reached over IPv4 and IPv6
-     * @param connections all there are
-     */
-    Traversal(
-            MeshContext context,
-            Function<PeerId, @Nullable Connection> find,
-            Function<PeerId, List<PeerId>> relaysOf,
-            Predicate<PeerId> hasBothFamilies,
-            Map<PeerId, Connection> connections) {
+    Traversal(MeshContext context, Connections connections, Neighbourhood neighbourhood, long now) {
         this.context = context;
-        this.find = find;
-        this.relaysOf = relaysOf;
-        this.connections = connections;
-        this.desk = new RelayDesk(context, connections);
-        this.client = new RelayClient(context, connections, hasBothFamilies);
+        this.find = connections::find;
+        this.neighbourhood = neighbourhood;
+        this.connections = connections.all();
+        this.desk = new RelayDesk(context, connections.all());
+        this.client = new RelayClient(context, connections.all(), neighbourhood);
+        this.ipv4 = new Detection(now);
+        this.ipv6 = new Detection(now);
     }
 
     RelayDesk desk() {
@@ -105,6 +95,10 @@ final class Traversal {
         return !context.settings.advertised().isEmpty() || ipv4.isReachable(local, now) || ipv6.isReachable(local, now);
     }
 
+    private boolean canRelay(long now) {
+        return isReachable(now) || ipv4.mayBeOpen(now) || ipv6.mayBeOpen(now);
+    }
+
     /** Whether this node seems to have one family of addresses only; others may have only the other one. */
     private boolean hasOneFamily(long now) {
         return has(ipv4, true, now) != has(ipv6, false, now);
@@ -127,12 +121,15 @@ final class Traversal {
     }
 
     /**
-     * Asks one of a peer's relays for a route to it; gives how many relays it has.
+     * Asks one of a peer's relays for a route to it, or neighbours where it is if a message waits; gives how many relays it has.
      *
      * @param turn another one each time; one that this node does not reach is passed over
      */
     int seek(Connection wanted, int turn, long now) {
-        List<PeerId> relays = new ArrayList<>(relaysOf.apply(wanted.peer));
+        if (wanted.outbox.queuedBytes() > 0) {
+            neighbourhood.ask(wanted.peer, now);
+        }
+        List<PeerId> relays = new ArrayList<>(neighbourhood.relaysOf(wanted.peer));
         relays.remove(context.identity.peerId());
         for (int i = 0; i < relays.size(); i++) {
             Connection relay = find.apply(relays.get((turn + i) % relays.size()));
@@ -153,19 +150,14 @@ final class Traversal {
         return Control.of(type, attempt, nat.number() << Byte.SIZE | ipv4.portStep(now), addresses);
     }
 
-    void received(Connection from, byte[] content, long now) {
-        Control control = Control.decode(content);
-        if (control == null) {
-            context.drop(Drop.MALFORMED);
-            return;
-        }
+    void received(Connection from, Control control, long now) {
         switch (control.type()) {
-            case Control.RESERVE -> desk.reserve(from, isReachable(now), now);
-            case Control.CONNECT -> desk.connect(from, control.peer(), isReachable(now), now);
+            case Control.RESERVE -> desk.reserve(from, canRelay(now), now);
+            case Control.CONNECT -> desk.connect(from, control.peer(), canRelay(now), now);
             case Control.RESERVED -> client.reserved(from, control.detail(), now);
-            case Control.REFUSED -> client.refused(from, control.detail(), now);
+            case Control.REFUSED -> client.refused(from, control, now);
             case Control.ROUTE -> client.joined(from, control.number(), control.peer(), now);
-            case Control.CLOSED -> context.routes.remove(control.number(), from);
+            case Control.CLOSED -> client.closed(from, control, now);
             case Control.CHECK -> check(from, control.number(), now);
             case Control.CALL -> {
                 if (from.favours.take(now) && control.addresses().size() == 1) {
@@ -186,11 +178,8 @@ final class Traversal {
         call(address, CHECK_SOCKET, token);
         List<Connection> others = new ArrayList<>(connections.values());
         others.removeIf(other -> other == from || !other.isDirect());
-        for (int i = 0; i < Math.min(CALLERS, others.size()); i++) {
-            int drawn = i + (int) Long.remainderUnsigned(context.randomLong(), others.size() - i);
-            Connection caller = others.set(drawn, others.get(i));
-            caller.tell(Control.of(Control.CALL, token, 0, List.of(address)), now);
-        }
+        context.drawn(CALLERS, others)
+                .forEach(caller -> caller.tell(Control.of(Control.CALL, token, 0, List.of(address)), now));
     }
 
     /** One short datagram, for a longer message: nobody can have somebody else flooded with these. */

@@ -300,7 +300,8 @@ class AttackTest {
                 List.of(),
                 1,
                 1_800_000_000_000L);
-        a.core.recall(network.now(), PeerBook.encode(List.of(lie)));
+        connect();
+        b.sendRaw(a, MessageKind.ANNOUNCEMENTS, PeerBook.encode(List.of(lie)));
         network.runFor(3700 * SECOND);
         long datagrams = answersTo(victim);
         assertTrue(datagrams > 0 && datagrams < 200, datagrams + " datagrams in an hour");

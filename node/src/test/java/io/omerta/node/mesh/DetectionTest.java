@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class DetectionTest {
     private static final InetSocketAddress OUTSIDE = SimulatedNetwork.address("8.8.8.8", 1000);
 
-    private final Detection detection = new Detection();
+    private final Detection detection = new Detection(0);
 
     private void seen(int network, InetSocketAddress address, long now) {
         detection.observed(SimulatedNetwork.address("9.0." + network + ".1", 9999), address, now);

@@ -101,7 +101,7 @@ class HostileMemberTest {
                 random.nextInt(1000),
                 1_800_000_000_000L);
         Control control = new Control(
-                (byte) (1 + random.nextInt(11)),
+                (byte) (1 + random.nextInt(Control.WHERE)),
                 random.nextInt(4),
                 random.nextInt(1 << 16),
                 random.nextBoolean() ? target.id() : announcement.peer(),

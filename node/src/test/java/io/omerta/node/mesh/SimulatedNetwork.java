@@ -23,6 +23,8 @@ final class SimulatedNetwork {
     static final long MILLI = 1_000_000L;
     static final long SECOND = 1000 * MILLI;
 
+    private static final int TRAVELLING_MAX = 50_000;
+
     /** A datagram as it was on its way, for attackers. */
     record Captured(InetSocketAddress from, InetSocketAddress to, byte[] content) {}
 
@@ -230,6 +232,9 @@ final class SimulatedNetwork {
     private void carry(Captured datagram, @Nullable Nat realm) {
         if (swallowed.test(datagram)) {
             return;
+        }
+        if (travelling.size() >= TRAVELLING_MAX) {
+            throw new AssertionError("a storm of datagrams at " + now / SECOND + " s, the last from " + datagram.from);
         }
         long travel = delay + (jitter == 0 ? 0 : random.nextLong(jitter));
         travelling.add(new Arrival(now + travel, order++, datagram, realm));

@@ -30,6 +30,7 @@ final class SimulatedNode implements MeshEffects {
     final InetSocketAddress address;
     final SimulatedNetwork.@Nullable Nat nat;
     final Identity identity;
+    private final MeshSettings settings;
     final List<Received> received = new ArrayList<>();
     final List<byte[]> bulk = new ArrayList<>();
     final List<PeerId> joined = new ArrayList<>();
@@ -78,6 +79,7 @@ final class SimulatedNode implements MeshEffects {
         this.clockErrorMillis = clockErrorMillis;
         this.network = network;
         this.identity = identity;
+        this.settings = settings;
         this.address = address;
         this.nat = nat;
         Random random = new Random(network.random.nextLong());
@@ -89,7 +91,7 @@ final class SimulatedNode implements MeshEffects {
 
             @Override
             public long epochMillis() {
-                return EPOCH_MILLIS + network.now() / SimulatedNetwork.MILLI + SimulatedNode.this.clockErrorMillis;
+                return SimulatedNode.this.epochMillis();
             }
         };
         this.beganMillis = surroundings.epochMillis();
@@ -145,7 +147,33 @@ final class SimulatedNode implements MeshEffects {
     /** @param errorMillis by how much its clock is wrong from then on */
     SimulatedNode restarted(long errorMillis) {
         network.detach(this);
-        return new SimulatedNode(network, identity, NETWORK, MeshSettings.DEFAULT, address, nat, errorMillis);
+        return new SimulatedNode(network, identity, NETWORK, settings, address, nat, errorMillis);
+    }
+
+    /** Stops, and begins again after a time with what it had stored. */
+    SimulatedNode backAfter(long nanos) {
+        byte[] stored = core.remember();
+        stop();
+        network.runFor(nanos);
+        SimulatedNode next = restarted();
+        next.core.recall(network.now(), stored);
+        return next;
+    }
+
+    /** Says good-bye. */
+    void stop() {
+        core.close(network.now());
+        network.detach(this);
+    }
+
+    /** Sends a message of any kind, as a member can whose program is its own. */
+    void sendRaw(SimulatedNode to, byte kind, byte[] content) {
+        core.queue(network.now(), to.id(), content, MessageKind.encode(kind, content));
+    }
+
+    /** The time on its clock. */
+    long epochMillis() {
+        return EPOCH_MILLIS + network.now() / SimulatedNetwork.MILLI + clockErrorMillis;
     }
 
     /** Another node with the same keys, at another address. */

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,28 @@ class TraversalTest {
         assertTrue(isDirect(b, c) && a.reaches(c));
         assertEquals(List.of(), a.left);
         assertEquals(List.of(), b.left);
+    }
+
+    /** The first attempt to meet fails; in the second, the router lets in what comes from all 256 ports. */
+    @ParameterizedTest
+    @ValueSource(strings = {"FULL_CONE", "ADDRESS_RESTRICTED"})
+    void manyWaysThatOpenAtOnceCauseNoStorm(String router) {
+        network.paths(0, 20, 15);
+        relays(MeshSettings.DEFAULT);
+        SimulatedNode a = behind(1, router);
+        SimulatedNode b = behind(2, "SYMMETRIC");
+        Predicate<SimulatedNetwork.Captured> direct = datagram -> Stream.of(datagram.from(), datagram.to())
+                .allMatch(end -> end.getAddress().getAddress()[0] == 8);
+        long blockedUntil = network.now() + 7 * SECOND;
+        network.swallow(direct.and(datagram -> network.now() < blockedUntil));
+        network.capture(true);
+
+        network.runFor(60 * SECOND);
+
+        assertTrue(isDirect(a, b) && isDirect(b, a));
+        long datagrams = network.captured().stream().filter(direct).count();
+        assertTrue(datagrams > 256 && datagrams < 5000, datagrams + " datagrams");
+        exchange(a, b);
     }
 
     @Test
