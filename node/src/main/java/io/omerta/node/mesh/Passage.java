@@ -44,7 +44,6 @@ final class Passage {
 
     private long seekAt;
     private int seeks;
-    private boolean routed;
 
     private int attempt;
     private long meetAt;
@@ -77,17 +76,13 @@ final class Passage {
         return Math.min(probeAt, endAt);
     }
 
-    /** There is a route to the peer. */
-    void routed() {
-        routed = true;
-    }
-
     void tick(long now) {
         if (connection.isUp() && !connection.isDoubtful(now)) {
             seeks = 0;
         }
-        boolean needed =
-                !connection.isUp() || connection.isDoubtful(now) || (routed && !traversal.hasRoute(connection));
+        boolean needed = !connection.isUp()
+                || connection.isDoubtful(now)
+                || (connection.isRelayed() && !traversal.hasRoute(connection));
         if (needed && now >= seekAt) {
             int relays = traversal.seek(connection, seeks, now);
             seeks++;

@@ -90,7 +90,7 @@ final class RelayClient {
     void closed(Connection from, Control closing, long now) {
         context.routes.remove(closing.number(), from);
         Helper helper = helpers.get(from.peer);
-        if (helper != null) {
+        if (helper != null && closing.detail() != Refusal.FULL.number()) {
             helper.renewAt = Math.min(helper.renewAt, now);
         }
     }
@@ -107,7 +107,6 @@ final class RelayClient {
         }
         Connection to = connections.get(other);
         if (to != null) {
-            to.passage.routed();
             to.routed(StandIn.ofRoute(route), now);
         }
     }

@@ -31,7 +31,7 @@ final class RelayDesk {
 
     /** @param reachable whether strangers may reach this node */
     void reserve(Connection from, boolean reachable, long now) {
-        Refusal refusal = take(from, reachable, now);
+        Refusal refusal = isOfNoUse(from, reachable) ? Refusal.NOT_REACHABLE : relay.reserve(from.peer, now);
         if (refusal == null) {
             int seconds = (int) (relay.nanosLeft(from.peer, now) / 1_000_000_000L);
             from.tell(Control.of(Control.RESERVED, 0, seconds), now);
@@ -40,14 +40,13 @@ final class RelayDesk {
         }
     }
 
-    private @Nullable Refusal take(Connection from, boolean reachable, long now) {
-        boolean useful = reachable && from.isDirect();
-        return relay.isEnabled() && !useful ? Refusal.NOT_REACHABLE : relay.reserve(from.peer, now);
+    private boolean isOfNoUse(Connection to, boolean reachable) {
+        return relay.isEnabled() && !(reachable && to.isDirect());
     }
 
-    /** A peer wants to be joined with another; by that it asks for a reservation, too. */
+    /** A peer wants to be joined with another; by that it asks to be a guest. */
     void connect(Connection from, PeerId wanted, boolean reachable, long now) {
-        Refusal refusal = take(from, reachable, now);
+        Refusal refusal = isOfNoUse(from, reachable) ? Refusal.NOT_REACHABLE : relay.admit(from.peer, now);
         Connection to = connections.get(wanted);
         if (refusal == null) {
             refusal = to == null || !to.isDirect() ? Refusal.NOT_RESERVED : relay.refusal(from.peer, wanted, now);
@@ -57,7 +56,7 @@ final class RelayDesk {
             from.tell(Control.of(Control.REFUSED, 0, reason, wanted), now);
             return;
         }
-        long number = relay.join(from.peer, wanted, context.randomLong()).id();
+        long number = relay.join(from.peer, wanted, context.randomLong(), now).id();
         to.tell(Control.of(Control.ROUTE, number, 0, from.peer), now);
         from.tell(Control.of(Control.ROUTE, number, 0, wanted), now);
     }

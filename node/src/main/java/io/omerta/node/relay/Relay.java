@@ -2,18 +2,23 @@ package io.omerta.node.relay;
 
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The books of a relay. Peers reserve; a route joins two that have both done so, and everything on it is counted for both.
+ * Where there is no room, what carries nothing gives way: most routes are needed only until their ends have met.
  * Times are in nanoseconds from any beginning.
  */
 public final class Relay {
-    private static final double NANOS_PER_SECOND = 1e9;
+    /** Peers that need a route use it every 15 seconds. */
+    private static final long IDLE_NANOS = 40_000_000_000L;
 
     /** Two peers between which datagrams are carried. */
     public record Route(long id, PeerId first, PeerId second) {
@@ -26,52 +31,13 @@ public final class Relay {
     /** A route that has ended. */
     public record Closed(Route route, Refusal reason) {}
 
-    private static final class Account {
-        private long until;
-
-        /** When the bytes of a renewal begin: at the end of what was renewed. */
-        private long refillAt = Long.MAX_VALUE;
-
-        private long bytesLeft;
-        private double credit;
-        private long creditAt;
-        private int routes;
-
-        Account(RelayLimits limits, int routes, long now) {
-            this.routes = routes;
-            this.until = now + limits.reservation().toNanos();
-            this.bytesLeft = limits.bytesPerReservation();
-            this.credit = limits.bytesPerSecond();
-            this.creditAt = now;
-        }
-
-        void renew(RelayLimits limits) {
-            refillAt = until;
-            until += limits.reservation().toNanos();
-        }
-
-        long bytesLeft(RelayLimits limits, long now) {
-            if (now >= refillAt) {
-                refillAt = Long.MAX_VALUE;
-                bytesLeft = limits.bytesPerReservation();
-            }
-            return bytesLeft;
-        }
-
-        boolean hasCredit(int bytes, long bytesPerSecond, long now) {
-            credit = Math.min((double) bytesPerSecond, credit + (now - creditAt) * (bytesPerSecond / NANOS_PER_SECOND));
-            creditAt = now;
-            return credit >= bytes;
-        }
-
-        void spend(int bytes) {
-            credit -= bytes;
-            bytesLeft -= bytes;
-        }
-    }
-
     private final Map<PeerId, Account> accounts = new LinkedHashMap<>();
     private final Map<Long, Route> routes = new LinkedHashMap<>();
+    private final Map<Long, Long> usedAt = new HashMap<>();
+
+    /** Routes that gave way, and of which their ends do not know it yet. */
+    private final List<Closed> displaced = new ArrayList<>();
+
     private RelayLimits limits;
     private long bytes;
     private long dropped;
@@ -91,18 +57,37 @@ public final class Relay {
 
     /**
      * Takes a peer on, or gives the reason why not. A reservation that is not used up can be renewed in its last quarter; the
-     * next one begins when it ends.
+     * next one begins when it ends. A quarter of the room is left to guests, without whom nobody is reached.
      */
     public @Nullable Refusal reserve(PeerId peer, long now) {
+        Account known = accounts.get(peer);
+        if (limits.enabled()
+                && (known == null || !known.resident)
+                && accounts.values().stream()
+                                .filter(account -> account.resident)
+                                .count()
+                        >= limits.peersMax() - limits.peersMax() / 4) {
+            return Refusal.FULL;
+        }
+        Refusal refusal = admit(peer, now);
+        Account account = accounts.get(peer);
+        if (refusal == null && account != null) {
+            account.resident = true;
+        }
+        return refusal;
+    }
+
+    /** The same for a guest, who gives way to others while nothing is carried for it. */
+    public @Nullable Refusal admit(PeerId peer, long now) {
         if (!limits.enabled()) {
             return Refusal.OFF;
         }
-        Account known = accounts.get(peer);
-        if (known == null && accounts.size() >= limits.peersMax()) {
+        if (!accounts.containsKey(peer) && accounts.size() >= limits.peersMax() && !dismissGuest(now)) {
             return Refusal.FULL;
         }
-        if (known == null || known.until <= now) {
-            accounts.put(peer, new Account(limits, known == null ? 0 : known.routes, now));
+        Account known = accounts.computeIfAbsent(peer, none -> new Account());
+        if (known.until <= now) {
+            known.begin(limits, now);
             return null;
         }
         if (known.bytesLeft(limits, now) <= 0) {
@@ -112,6 +97,17 @@ public final class Relay {
             known.renew(limits);
         }
         return null;
+    }
+
+    private boolean dismissGuest(long now) {
+        Optional<Map.Entry<PeerId, Account>> idlest = accounts.entrySet().stream()
+                .filter(entry -> !entry.getValue().resident && now - entry.getValue().usedAt >= IDLE_NANOS)
+                .min(Comparator.comparingLong(entry -> entry.getValue().usedAt));
+        idlest.ifPresent(guest -> {
+            List.copyOf(guest.getValue().routes.values()).forEach(this::displace);
+            accounts.remove(guest.getKey());
+        });
+        return idlest.isPresent();
     }
 
     /** How long a peer's reservation holds, 0 if it has none. */
@@ -133,8 +129,22 @@ public final class Relay {
         if (own.bytesLeft(limits, now) <= 0 || other.bytesLeft(limits, now) <= 0) {
             return Refusal.QUOTA;
         }
-        boolean room = own.routes < limits.routesPerPeer() && other.routes < limits.routesPerPeer();
-        return room || find(asker, wanted) != null ? null : Refusal.FULL;
+        return own.routes.containsKey(wanted) || (hasRoom(own, now) && hasRoom(other, now)) ? null : Refusal.FULL;
+    }
+
+    private boolean hasRoom(Account account, long now) {
+        return account.routes.size() < limits.routesPerPeer()
+                || idlest(account, now).isPresent();
+    }
+
+    private Optional<Route> idlest(Account account, long now) {
+        return account.routes.values().stream()
+                .min(Comparator.comparingLong(this::usedAt))
+                .filter(route -> now - usedAt(route) >= IDLE_NANOS);
+    }
+
+    private long usedAt(Route route) {
+        return usedAt.getOrDefault(route.id, 0L);
     }
 
     /**
@@ -142,32 +152,38 @@ public final class Relay {
      *
      * @param id number of a new route; not used if they are joined already
      */
-    public Route join(PeerId asker, PeerId wanted, long id) {
-        Route known = find(asker, wanted);
-        if (known != null) {
-            return known;
+    public Route join(PeerId asker, PeerId wanted, long id, long now) {
+        Account own = Objects.requireNonNull(accounts.get(asker));
+        Account other = Objects.requireNonNull(accounts.get(wanted));
+        Route route = own.routes.get(wanted);
+        if (route == null) {
+            for (Account end : List.of(own, other)) {
+                if (end.routes.size() >= limits.routesPerPeer()) {
+                    idlest(end, now).ifPresent(this::displace);
+                }
+            }
+            route = new Route(id, asker, wanted);
+            routes.put(id, route);
+            own.routes.put(wanted, route);
+            other.routes.put(asker, route);
         }
-        Route route = new Route(id, asker, wanted);
-        routes.put(id, route);
-        count(route, 1);
+        usedAt.put(route.id, now);
+        own.usedAt = now;
         return route;
     }
 
-    private @Nullable Route find(PeerId one, PeerId other) {
-        for (Route route : routes.values()) {
-            PeerId end = route.other(one);
-            if (end != null && end.equals(other)) {
-                return route;
-            }
-        }
-        return null;
+    private void displace(Route route) {
+        remove(route);
+        displaced.add(new Closed(route, Refusal.FULL));
     }
 
-    private void count(Route route, int change) {
+    private void remove(Route route) {
+        routes.remove(route.id);
+        usedAt.remove(route.id);
         for (PeerId end : List.of(route.first, route.second)) {
             Account account = accounts.get(end);
             if (account != null) {
-                account.routes += change;
+                account.routes.remove(route.other(end));
             }
         }
     }
@@ -188,21 +204,21 @@ public final class Relay {
             dropped++;
             return false;
         }
-        first.spend(length);
-        second.spend(length);
+        first.spend(length, now);
+        second.spend(length, now);
+        usedAt.put(route.id, now);
         bytes += length;
         return true;
     }
 
-    /** Ends what has no time or bytes left, and gives the routes that ended with it. */
+    /** Ends what has no time or bytes left, and gives the routes that have ended since the last call. */
     public List<Closed> expire(long now) {
-        List<Closed> closed = new ArrayList<>();
-        for (Iterator<Route> i = routes.values().iterator(); i.hasNext(); ) {
-            Route route = i.next();
+        List<Closed> closed = new ArrayList<>(displaced);
+        displaced.clear();
+        for (Route route : List.copyOf(routes.values())) {
             Refusal reason = refusal(route.first, route.second, now);
             if (reason != null) {
-                i.remove();
-                count(route, -1);
+                remove(route);
                 closed.add(new Closed(route, reason == Refusal.NOT_RESERVED ? Refusal.EXPIRED : reason));
             }
         }
@@ -212,8 +228,8 @@ public final class Relay {
 
     public RelayStatus status(long now) {
         List<RelayStatus.Client> clients = new ArrayList<>();
-        accounts.forEach((peer, account) -> clients.add(
-                new RelayStatus.Client(peer, account.routes, account.bytesLeft(limits, now), account.until - now)));
+        accounts.forEach((peer, account) -> clients.add(new RelayStatus.Client(
+                peer, account.routes.size(), account.bytesLeft(limits, now), account.until - now)));
         return new RelayStatus(limits, clients, routes.size(), bytes, dropped);
     }
 }

@@ -99,6 +99,22 @@ class ChangingRelaysTest {
         assertEquals(60, node.received.size());
     }
 
+    @Test
+    void thoseWhoHaveMetANodeLeaveRoomAtItsRelayForTheNext() {
+        relays(3, MeshSettings.DEFAULT.relaying(new RelayLimits(true, 4, 2, 1 << 20, 1 << 30, Duration.ofHours(1))));
+        SimulatedNode node = behind(1, Kind.PORT_RESTRICTED, SHY);
+        relays.forEach(node::knows);
+        for (int number = 30; number < 38; number++) {
+            SimulatedNode caller = behind(number, Kind.PORT_RESTRICTED, SHY);
+            relays.forEach(caller::knows);
+            network.runFor(MINUTE);
+
+            caller.send(node, new byte[1]);
+
+            network.runUntil(() -> node.reaches(caller), 20 * SECOND);
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"PORT_RESTRICTED", "SYMMETRIC", "ADDRESS_RESTRICTED"})
     void whatTheRouterStillLetsInAfterARestartDoesNotMakeANodeThinkItOpen(Kind router) {

@@ -29,7 +29,7 @@ class RelayTest {
         relay.reserve(ANN, 0);
         relay.reserve(BEN, 0);
         assertNull(relay.refusal(ANN, BEN, 0));
-        return relay.join(ANN, BEN, 7);
+        return relay.join(ANN, BEN, 7, 0);
     }
 
     @Test
@@ -46,7 +46,7 @@ class RelayTest {
     void whoAsksTwiceHasTheSameRoute() {
         Relay.Route route = join();
         assertNull(relay.refusal(BEN, ANN, 0));
-        assertEquals(route, relay.join(BEN, ANN, 8));
+        assertEquals(route, relay.join(BEN, ANN, 8, 0));
         assertEquals(1, relay.status(0).routes());
     }
 
@@ -56,6 +56,43 @@ class RelayTest {
         relay.reserve(CAT, 0);
         assertEquals(Refusal.FULL, relay.refusal(ANN, CAT, 0));
         assertEquals(Refusal.FULL, relay.reserve(peer(4), 0));
+    }
+
+    @Test
+    void aRouteThatCarriesNothingGivesWayAndOneInUseDoesNot() {
+        Relay.Route route = join();
+        relay.reserve(CAT, 0);
+        assertTrue(relay.admits(route, 1, 30 * SECOND));
+        assertEquals(Refusal.FULL, relay.refusal(CAT, ANN, 69 * SECOND));
+        assertNull(relay.refusal(CAT, ANN, 70 * SECOND));
+
+        relay.join(CAT, ANN, 8, 70 * SECOND);
+
+        assertEquals(List.of(new Relay.Closed(route, Refusal.FULL)), relay.expire(70 * SECOND));
+        assertNull(relay.route(route.id()));
+        assertEquals(
+                List.of(1, 0, 1),
+                relay.status(0).clients().stream()
+                        .map(RelayStatus.Client::routes)
+                        .toList());
+    }
+
+    @Test
+    void thereIsRoomForGuestsAndTheyTakeTurns() {
+        relay.limit(new RelayLimits(true, 4, 8, 1000, 2500, Duration.ofMinutes(10)));
+        List.of(ANN, BEN, CAT).forEach(peer -> assertNull(relay.reserve(peer, 0)));
+        assertEquals(Refusal.FULL, relay.reserve(peer(4), 0));
+        assertNull(relay.admit(peer(4), 0));
+        Relay.Route route = relay.join(peer(4), ANN, 7, 0);
+        assertTrue(relay.admits(route, 1, 30 * SECOND));
+        assertEquals(Refusal.FULL, relay.admit(peer(5), 69 * SECOND));
+
+        assertNull(relay.admit(peer(5), 70 * SECOND));
+
+        assertEquals(List.of(new Relay.Closed(route, Refusal.FULL)), relay.expire(70 * SECOND));
+        assertEquals(
+                List.of(ANN, BEN, CAT, peer(5)),
+                relay.status(0).clients().stream().map(RelayStatus.Client::peer).toList());
     }
 
     @Test
