@@ -9,6 +9,8 @@ import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.gossip.ItemStore.Held;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +73,7 @@ public final class GossipNode {
      * @param self this peer
      * @param chainsMax of how many peers the heads are watched for forks
      * @param rules how items are read and verified, the same for all peers
-     * @param seed of the draws: with whom to compare, and what to leave out where there is too much. They are those of
+     * @param seed of the draws: to whom to push, with whom to compare, and what to leave out where there is too much. They are those of
      *     {@link SeededSampling}, in the order of the inputs that need one; the same again after a restart with the same
      *     seed
      */
@@ -155,6 +157,18 @@ public final class GossipNode {
                 .map(held -> JournalEntry.CODEC.encode(
                         new JournalEntry(held.expiresMillis() - VALIDITY_MILLIS, held.item())))
                 .toList();
+    }
+
+    /**
+     * The neighbours in the order in which they are to be given their keepalives now. What waits goes to the first few; were these
+     * always those of the lowest keys, all who know each other would push to the same ones.
+     */
+    public List<PeerId> inTurn() {
+        List<PeerId> all = new ArrayList<>(neighbours.keySet());
+        if (queue.size() > 0 && all.size() > parameters.fanout()) {
+            Collections.rotate(all, (int) draws.nextBelow(all.size()));
+        }
+        return all;
     }
 
     /** How many items wait to be pushed. */

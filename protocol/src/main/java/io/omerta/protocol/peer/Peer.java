@@ -332,7 +332,7 @@ public final class Peer implements Machine {
         if (timer == KEEPALIVE_TIMER) {
             SignedHeader head =
                     chain().head().signedHeader(parts.setup.identity().hasher());
-            for (PeerId neighbour : parts.following.neighbours()) {
+            for (PeerId neighbour : parts.gossip.inTurn()) {
                 SignedHeader told = limits.givesBlocks() ? parts.given.give(neighbour, chain(), turn) : head;
                 parts.gossip.on(turn.nowMillis(), new GossipInput.KeepaliveDue(neighbour, told), turn);
             }

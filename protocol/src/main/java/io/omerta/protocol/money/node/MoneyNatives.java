@@ -123,7 +123,11 @@ public final class MoneyNatives {
                         MONEY,
                         "note_health",
                         (at, arguments) -> ValueList.of(node.presence()
-                                .checked(peers(arguments.get(0)), peers(arguments.get(1)), number(arguments.get(2)))))
+                                .checked(
+                                        peers(arguments.get(0)),
+                                        peers(arguments.get(1)),
+                                        number(arguments.get(2)),
+                                        node.nowSeconds())))
                 .with(MONEY, "recall_lock", (at, arguments) -> truth(promises.recallLock((Struct) arguments.get(0))))
                 .with(
                         MONEY,

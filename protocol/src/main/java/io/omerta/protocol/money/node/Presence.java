@@ -31,7 +31,18 @@ final class Presence {
      */
     private static final long ACQUAINTED_MICROS = MoneySetup.INTRODUCED_MICROS / 4;
 
+    /** Only witnesses are checked, so who has missed a check and was replaced cannot make up for it: it is forgiven after so long. */
+    private static final long GRUDGE_SECONDS = 86_400;
+
     private static final int PEERS_MAX = 4_096;
+
+    /**
+     * Health checks that a witness has missed in a row.
+     *
+     * @param lastSeconds when the last one was
+     * @param wasAway whether it said nothing else either then; that counts as its silence, and is over when it is heard
+     */
+    private record Misses(long count, long lastSeconds, boolean wasAway) {}
 
     private static final class Contact {
         long lastSeconds;
@@ -51,8 +62,7 @@ final class Presence {
 
     private final Map<PeerId, Contact> contacts = new LinkedHashMap<>();
 
-    /** Health checks that a witness has missed in a row. */
-    private final Map<PeerId, Long> misses = new LinkedHashMap<>();
+    private final Map<PeerId, Misses> misses = new LinkedHashMap<>();
 
     /** When anybody was last heard. */
     private long heardSeconds;
@@ -116,11 +126,15 @@ final class Presence {
     }
 
     /** Takes note of a health check; those who have now missed so many in a row. */
-    List<PeerId> checked(List<PeerId> answered, List<PeerId> silent, long missesMax) {
+    List<PeerId> checked(List<PeerId> answered, List<PeerId> silent, long missesMax, long nowSeconds) {
         answered.forEach(misses::remove);
+        misses.values().removeIf(missed -> nowSeconds - missed.lastSeconds > GRUDGE_SECONDS);
         List<PeerId> gone = new ArrayList<>();
         for (PeerId witness : silent) {
-            if (misses.size() < PEERS_MAX && misses.merge(witness, 1L, Long::sum) >= missesMax) {
+            Misses before = misses.get(witness);
+            long count = before == null ? 1 : before.count + 1;
+            misses.put(witness, new Misses(count, nowSeconds, !isThere(witness, nowSeconds)));
+            if (count >= missesMax) {
                 gone.add(witness);
             }
         }
@@ -133,9 +147,13 @@ final class Presence {
         return contact != null && nowSeconds - contact.lastSeconds <= SILENCE_SECONDS;
     }
 
-    /** Whether a peer has not missed its last health check. */
-    boolean answers(PeerId peer) {
-        return !misses.containsKey(peer);
+    /** Whether a peer has not missed its last health check, or that is over. */
+    private boolean answers(PeerId peer, long nowSeconds) {
+        Misses missed = misses.get(peer);
+        Contact contact = contacts.get(peer);
+        return missed == null
+                || nowSeconds - missed.lastSeconds > GRUDGE_SECONDS
+                || (missed.wasAway && contact != null && contact.lastSeconds > missed.lastSeconds);
     }
 
     /** Whether a peer was there for most of the time since it is known; true of one that was never a neighbour. */
@@ -154,7 +172,7 @@ final class Presence {
         List<Known> reliable = new ArrayList<>();
         long listened = listenedSeconds(nowSeconds);
         contacts.forEach((peer, contact) -> {
-            if (!misses.containsKey(peer)
+            if (answers(peer, nowSeconds)
                     && nowSeconds - contact.lastSeconds <= SILENCE_SECONDS
                     && contact.silentSeconds * 100 <= listened - contact.firstListenedSeconds) {
                 reliable.add(new Known(peer, contact.firstListenedSeconds));
@@ -175,7 +193,7 @@ final class Presence {
                 .sorted(Comparator.comparing(peer -> weightMicros.applyAsLong(peer) < ACQUAINTED_MICROS))
                 .forEach(candidates::add);
         believed.stream()
-                .filter(peer -> answers(peer) && isMostlyThere(peer, nowSeconds))
+                .filter(peer -> answers(peer, nowSeconds) && isMostlyThere(peer, nowSeconds))
                 .forEach(candidates::add);
         candidates.remove(self);
         return candidates.size() < MoneyLock.CABAL

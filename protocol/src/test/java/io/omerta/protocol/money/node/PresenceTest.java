@@ -44,6 +44,39 @@ class PresenceTest {
     }
 
     @Test
+    void checksThatWereMissedWhileThisPeerWasCutOffCostNobodyItsOffice() {
+        hear(FIVE, 8);
+        now += HOUR;
+        presence.checked(List.of(), FIVE, 3, now);
+        assertEquals(List.of(), presence.candidates(SELF, FIVE, peer -> 1, now));
+
+        hear(FIVE, 1);
+
+        assertEquals(FIVE, presence.candidates(SELF, FIVE, peer -> 1, now));
+    }
+
+    @Test
+    void whoIsThereAndAnswersNoCheckIsPassedOverForADay() {
+        hear(FIVE, 8);
+        presence.checked(FIVE.subList(1, 5), FIVE.subList(0, 1), 3, now);
+
+        hear(FIVE, 23);
+        assertEquals(List.of(), presence.candidates(SELF, FIVE, peer -> 1, now));
+        hear(FIVE, 2);
+        assertEquals(FIVE, presence.candidates(SELF, FIVE, peer -> 1, now));
+    }
+
+    @Test
+    void threeChecksThatAreMissedInARowAreTold() {
+        List<PeerId> one = FIVE.subList(0, 1);
+        assertEquals(List.of(), presence.checked(List.of(), one, 3, now));
+        assertEquals(List.of(), presence.checked(List.of(), one, 3, now + HOUR));
+        assertEquals(one, presence.checked(List.of(), one, 3, now + 2 * HOUR));
+        presence.checked(one, List.of(), 3, now + 3 * HOUR);
+        assertEquals(List.of(), presence.checked(List.of(), one, 3, now + 4 * HOUR));
+    }
+
+    @Test
     void acquaintancesAreWitnessesBeforeNamesThatWereThereFirst() {
         List<PeerId> all =
                 IntStream.rangeClosed(1, 7).mapToObj(PresenceTest::peer).toList();
