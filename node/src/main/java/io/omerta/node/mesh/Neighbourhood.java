@@ -70,7 +70,7 @@ final class Neighbourhood {
         seeds.forEach(seed -> seed.tick(now, connections.all()));
         acquaintances.tick(now);
         search.tick(now);
-        if (now >= announceAt) {
+        if (now >= announceAt || isOutOfDate()) {
             announceAt = now + RENEWAL;
             announced = addresses.toAnnounce();
             own = Announcement.issue(
@@ -82,6 +82,14 @@ final class Neighbourhood {
                     context.surroundings.epochMillis());
             spread(List.of(own), null, now);
         }
+    }
+
+    /** The calendar may jump: the machine has slept, or its clock was set. */
+    private boolean isOutOfDate() {
+        long ageMillis = own == null
+                ? 0
+                : context.surroundings.epochMillis() - (own.expiresAtMillis() - Announcement.LIFETIME_MILLIS);
+        return Math.abs(ageMillis) > RENEWAL / 1_000_000;
     }
 
     long wakeAt() {

@@ -172,6 +172,20 @@ class ChangingMembersTest {
         network.runUntil(() -> fresh.stream().allMatch(node -> node.received.size() == 1), 10 * SECOND);
     }
 
+    /** As after a sleep, which a host's steady clock leaves out, or when a small computer learns the time. */
+    @ParameterizedTest
+    @ValueSource(ints = {-3, 3})
+    void aNodeWhoseClockIsSetIsFoundAtOnce(int errorHours) {
+        SimulatedNode node = node(10, 0).restarted(errorHours * 3_600_000L).knows(first);
+        network.runFor(MINUTE);
+
+        node.clockErrorMillis = 0;
+        network.runFor(2 * SECOND);
+
+        SimulatedNode newcomer = join(2, 1, NEIGHBOURS).get(0);
+        network.runUntil(() -> newcomer.reaches(node), 5 * SECOND);
+    }
+
     @Test
     void whoIsBackAfterACrashIsToldOfTheOthers() {
         SimulatedNode other = join(10, 1, 0).get(0);
