@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -241,6 +242,13 @@ public final class MeshCore {
     /** The peers that can be reached. */
     public List<PeerId> peers() {
         return connections.reached().stream().map(connection -> connection.peer).toList();
+    }
+
+    /** The peers that are connected or looked for, and then all others who have said where they are. */
+    public List<PeerId> members() {
+        return Stream.concat(connections.all().keySet().stream(), neighbourhood.book().peers().stream())
+                .distinct()
+                .toList();
     }
 
     /** Where a connected peer is, or null. */

@@ -65,6 +65,11 @@ final class PeerBook {
         return true;
     }
 
+    /** Of whom there is an announcement, however old. */
+    List<PeerId> peers() {
+        return List.copyOf(announcements.keySet());
+    }
+
     /** At most so many announcements that still hold, of some of the peers, drawn at random. */
     List<Announcement> drawn(int countMax, Predicate<PeerId> among) {
         long nowMillis = context.surroundings.epochMillis();

@@ -167,14 +167,13 @@ final class NodeAdmin implements AdminSocket.Handler {
     /** The peer that is meant by its id, long or short, or by its name. */
     private PeerId peer(String text) {
         String id = text.toLowerCase(Locale.ROOT);
-        return node.meshStatus().peers().stream()
-                .map(MeshStatus.Peer::peer)
+        return node.members().stream()
                 .filter(known -> known.toHex().equals(id)
                         || ShortPeerId.of(known).hex().equals(id)
                         || (!text.isEmpty() && node.names().of(known).equals(text)))
                 .findFirst()
                 .orElseThrow(() -> new NodeRefusedException(
-                        "no peer \"" + text + "\" is known; \"omerta node peers\" lists those that are"));
+                        "no peer \"" + text + "\" is known; \"omerta node peers\" lists the neighbours of this node"));
     }
 
     private ObjectNode ping(String text) {

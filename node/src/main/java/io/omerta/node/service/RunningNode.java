@@ -340,6 +340,11 @@ public final class RunningNode implements AutoCloseable {
         return clocks.offsetNanos();
     }
 
+    /** All of whom the node has heard, neighbours or not. */
+    List<PeerId> members() {
+        return await(mesh.members());
+    }
+
     /** How the mesh is now. */
     public MeshStatus meshStatus() {
         return await(mesh.status());

@@ -33,6 +33,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -242,11 +243,20 @@ public final class UdpMesh implements Link {
 
     /** How the mesh is now. */
     public CompletableFuture<MeshStatus> status() {
-        CompletableFuture<MeshStatus> status = new CompletableFuture<>();
-        if (!run(() -> status.complete(core.status()))) {
-            status.completeExceptionally(new IllegalStateException("the mesh is closed"));
+        return look(core::status);
+    }
+
+    /** See {@link MeshCore#members}. */
+    public CompletableFuture<List<PeerId>> members() {
+        return look(core::members);
+    }
+
+    private <T> CompletableFuture<T> look(Supplier<T> question) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        if (!run(() -> answer.complete(question.get()))) {
+            answer.completeExceptionally(new IllegalStateException("the mesh is closed"));
         }
-        return status;
+        return answer;
     }
 
     private boolean handOver(int bytes, Runnable action) {

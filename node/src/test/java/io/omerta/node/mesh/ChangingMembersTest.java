@@ -187,6 +187,15 @@ class ChangingMembersTest {
     }
 
     @Test
+    void membersAreKnownThatAreNoNeighbours() {
+        SimulatedNode other = join(10, 1, 0).get(0);
+        SimulatedNode node = join(2, 1, 0).get(0);
+
+        assertEquals(List.of(first.id()), node.core.peers());
+        assertEquals(List.of(first.id(), other.id()), node.core.members());
+    }
+
+    @Test
     void whoIsBackAfterACrashIsToldOfTheOthers() {
         SimulatedNode other = join(10, 1, 0).get(0);
         SimulatedNode crashed = join(2, 1, NEIGHBOURS).get(0);
