@@ -46,6 +46,7 @@ final class Connection {
     private final Pulse pulse;
     private final Path path;
     private final FrameReader reader;
+    private final Rebuffs rebuffs = new Rebuffs();
 
     private byte @Nullable [] machineKey;
     private long latestHello = -1;
@@ -201,7 +202,7 @@ final class Connection {
         heard(from, now);
         path.ping(now);
         if (unnoticed) {
-            handler.beganAnew(this);
+            handler.needsOthers(this);
         }
     }
 
@@ -229,6 +230,7 @@ final class Connection {
         pulse.heard(from.equals(path.address()), now);
         if (!up) {
             up = true;
+            rebuffs.came(now);
             lookAfterAt = now;
             handler.joined(this);
         }
@@ -265,8 +267,24 @@ final class Connection {
     /** The peer has said good-bye. */
     void dismissed(long now) {
         sessions.release();
-        attempts.restart(now + context.about(Pulse.PING_AGAIN));
+        attempts.restart(now + context.about(rebuffs.dismissed(now)));
         leave();
+    }
+
+    /** Whether the peer has said of late that it has no room. */
+    boolean isTurnedAway(long now) {
+        return rebuffs.isRecent(now);
+    }
+
+    /** There is no room for the peer: tells it of others, once, and says good-bye. The connection is of no use afterwards. */
+    void turnAway(Session session, InetSocketAddress from) {
+        sessions.add(session);
+        if (from.equals(session.answeredTo)) {
+            path.use(from);
+            handler.needsOthers(this);
+            frames.goodbye(from);
+        }
+        sessions.release();
     }
 
     private void leave() {

@@ -197,7 +197,9 @@ final class Connections {
     void adopt(Session session, InetSocketAddress from) {
         Connection connection = getOrBegin(session.peer, from);
         if (connection == null) {
-            context.release(session.localIndex);
+            Connection visitor = begin.apply(session.peer);
+            visitor.turnAway(session, from);
+            firstMessage = Math.max(firstMessage, visitor.nextMessage());
             context.drop(Drop.NO_ROOM);
             return;
         }

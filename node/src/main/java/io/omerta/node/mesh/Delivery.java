@@ -75,7 +75,7 @@ final class Delivery implements MessageHandler {
     }
 
     @Override
-    public void beganAnew(Connection connection) {
+    public void needsOthers(Connection connection) {
         neighbourhood.greet(connection, agenda.now());
     }
 

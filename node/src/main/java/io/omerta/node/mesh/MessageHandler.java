@@ -12,8 +12,8 @@ interface MessageHandler {
 
     void left(Connection connection);
 
-    /** A peer has begun another life before it was missed. */
-    void beganAnew(Connection connection);
+    /** A peer is to be told of others without joining: it has begun another life before it was missed, or there is no room for it. */
+    void needsOthers(Connection connection);
 
     /** A connection uses another path. */
     void moved(Connection connection, @Nullable InetSocketAddress before, InetSocketAddress after);

@@ -67,7 +67,8 @@ final class NeighbourSearch {
     }
 
     private int lacking() {
-        return context.settings.neighbours() - connections.reached().size();
+        return Math.min(context.settings.neighbours(), context.settings.connectionsMax())
+                - connections.reached().size();
     }
 
     void tick(long now) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** An address at which there is said to be a member of the network. It is asked as long as nobody from there is connected. */
+/** An address at which there is said to be a member of the network. It is asked as long as nobody from there answers. */
 final class Seed {
     private static final long SECOND = 1_000_000_000L;
 
@@ -37,7 +37,7 @@ final class Seed {
 
     void tick(long now, Map<PeerId, Connection> connections) {
         Connection connection = found == null ? null : connections.get(found);
-        if (connection != null && connection.isUp()) {
+        if (connection != null && (connection.isUp() || connection.isTurnedAway(now))) {
             attempts.restart(now + SECOND);
         } else if (attempts.isDue(now)) {
             attempts.begin(Dial.stranger(context, attempts.count(), expected, now), List.of(address), now);

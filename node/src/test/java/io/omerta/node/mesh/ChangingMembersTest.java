@@ -187,6 +187,26 @@ class ChangingMembersTest {
     }
 
     @Test
+    void whoFindsNoRoomAtItsInviterIsToldOfOthersAndAsksRarely() {
+        SimulatedNode full =
+                SimulatedNode.at(network, null, "8.0.2.1", 2, new MeshSettings(List.of(), 0, 3, 1024, 60, 30, 1452));
+        List<SimulatedNode> early = List.of(
+                node(10, 0).knows(full), node(11, 0).knows(full), node(12, 0).knows(full));
+        network.runFor(10 * SECOND);
+
+        SimulatedNode late = node(20, NEIGHBOURS).knows(full);
+
+        network.runUntil(() -> early.stream().allMatch(late::reaches), 5 * SECOND);
+        network.runFor(10 * MINUTE);
+        long visits = full.core.drops(Drop.NO_ROOM);
+        assertTrue(visits > 5 && visits < 25, visits + " visits in ten minutes");
+        assertEquals(List.of(), full.left);
+
+        early.get(0).stop();
+        network.runUntil(() -> full.reaches(late), 90 * SECOND);
+    }
+
+    @Test
     void membersAreKnownThatAreNoNeighbours() {
         SimulatedNode other = join(10, 1, 0).get(0);
         SimulatedNode node = join(2, 1, 0).get(0);
