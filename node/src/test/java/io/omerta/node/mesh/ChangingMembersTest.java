@@ -207,6 +207,22 @@ class ChangingMembersTest {
     }
 
     @Test
+    void numbersFromAClockThatWasAheadHideANodeForAnHourAtMost() {
+        SimulatedNode node = node(10, 0).restarted(10 * 3_600_000L).knows(first);
+        network.runFor(MINUTE);
+        node.clockErrorMillis = 0;
+        network.runFor(MINUTE);
+        node.stop();
+        network.runFor(HOUR);
+        SimulatedNode back = node.restarted().knows(first);
+        network.runFor(10 * SECOND);
+
+        SimulatedNode newcomer = join(2, 1, NEIGHBOURS).get(0);
+
+        network.runUntil(() -> newcomer.reaches(back), 5 * SECOND);
+    }
+
+    @Test
     void membersAreKnownThatAreNoNeighbours() {
         SimulatedNode other = join(10, 1, 0).get(0);
         SimulatedNode node = join(2, 1, 0).get(0);

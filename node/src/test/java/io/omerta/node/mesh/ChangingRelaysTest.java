@@ -40,8 +40,10 @@ class ChangingRelaysTest {
                 network, network.nat("8.0." + number + ".1", router, null), "10." + number + ".0.1", number, settings);
     }
 
+    /** It looks for nobody, so others reach it through its own relays or not at all. */
     private SimulatedNode hidden(int number) {
-        SimulatedNode node = behind(number, Kind.SYMMETRIC, NO_RELAY).knows(relays.get(0));
+        SimulatedNode node = behind(number, Kind.SYMMETRIC, SHY);
+        relays.forEach(node::knows);
         network.runFor(20 * SECOND);
         return node;
     }
@@ -173,7 +175,8 @@ class ChangingRelaysTest {
     @Test
     void nobodyBecomesARelayBySayingSo() {
         relays(3, MeshSettings.DEFAULT);
-        SimulatedNode node = hidden(1);
+        SimulatedNode node = behind(1, Kind.SYMMETRIC, NO_RELAY).knows(relays.get(0));
+        network.runFor(20 * SECOND);
         SimulatedNode liar =
                 SimulatedNode.at(network, null, "7.0.0.1", 50, NO_RELAY).knows(relays.get(0));
         network.runUntil(() -> liar.reaches(node), 20 * SECOND);
