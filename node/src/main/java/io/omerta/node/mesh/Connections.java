@@ -140,16 +140,20 @@ final class Connections {
     /** The same, and a new one also if neighbours can be asked where the peer is; no neighbour gives way to that. */
     @Nullable
     Connection findOrAsk(PeerId peer) {
-        if (!byPeer.containsKey(peer)
-                && announcement.apply(peer) == null
-                && !peer.equals(context.identity.peerId())
-                && (byPeer.size() < context.settings.connectionsMax()
-                        || !byPeer.values().stream().allMatch(Connection::isUp))
-                && byPeer.values().stream().anyMatch(Connection::isUp)
-                && unknown.take(agenda.now())) {
-            getOrBegin(peer, null);
+        Connection connection = find(peer);
+        if (connection != null || !mayAskFor(peer)) {
+            return connection;
         }
+        getOrBegin(peer, null);
         return find(peer);
+    }
+
+    private boolean mayAskFor(PeerId peer) {
+        int reached = reached().size();
+        return reached > 0
+                && reached < context.settings.connectionsMax()
+                && !peer.equals(context.identity.peerId())
+                && unknown.take(agenda.now());
     }
 
     /** Looks for a peer where it has said that it is, until a time in milliseconds since 1970, whenever the statement ends. */

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message with which nodes help each other to find peers and to get through routers. All have the same fields; those that a type has no use for are
- * zero.
+ * A message with which nodes help each other to find peers and to get through routers. All have the same fields; those that a
+ * type has no use for are zero.
  *
  * @param type one of the constants
  * @param number a route, a token or an attempt

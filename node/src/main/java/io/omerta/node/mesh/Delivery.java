@@ -64,8 +64,8 @@ final class Delivery implements MessageHandler {
             neighbourhood.asked(from, control.peer(), agenda.now());
         } else {
             traversal.received(from, control, agenda.now());
+            agenda.wakeNow();
         }
-        agenda.wakeNow();
     }
 
     @Override

@@ -106,8 +106,8 @@ public final class MeshCore {
     /**
      * Sends a message. It is repeated until it has arrived, for at most a minute.
      *
-     * @return false if it is dropped: it is not known where the peer is and nobody can be asked, too much is waiting for it, or it is longer than {@link
-     *     #messageBytesMax}
+     * @return false if it is dropped: it is not known where the peer is and nobody can be asked, too much is waiting for it, or it
+     *     is longer than {@link #messageBytesMax}
      */
     public boolean send(long time, PeerId to, byte[] message) {
         return queue(time, to, message, MessageKind.encode(MessageKind.PLAIN, message));

@@ -48,8 +48,8 @@ final class PeerBook {
     /** Notes an announcement if it is true and later than what is known of the peer; says whether it is. */
     boolean learn(Announcement announcement) {
         PeerId peer = announcement.peer();
-        Announcement known =
-                get(peer); // one that has expired stands in nobody's way: the peer's clock may have been ahead
+        // One that has expired stands in nobody's way: the peer's clock may have been ahead.
+        Announcement known = get(peer);
         if (peer.equals(context.identity.peerId())
                 || (known != null && known.sequence() >= announcement.sequence())
                 || !announcement.holds(context.surroundings.epochMillis(), context.verifier)) {

@@ -6,10 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What it takes to reach peers behind routers: knowing what stands before this node, having relays that others can use to
@@ -27,9 +24,8 @@ final class Traversal {
     private static final long HURRY = 10 * SECOND;
 
     private final MeshContext context;
-    private final Function<PeerId, @Nullable Connection> find;
     private final Neighbourhood neighbourhood;
-    private final Map<PeerId, Connection> connections;
+    private final Connections connections;
     private final RelayDesk desk;
     private final RelayClient client;
     private final Detection ipv4;
@@ -40,9 +36,8 @@ final class Traversal {
 
     Traversal(MeshContext context, Connections connections, Neighbourhood neighbourhood, long now) {
         this.context = context;
-        this.find = connections::find;
         this.neighbourhood = neighbourhood;
-        this.connections = connections.all();
+        this.connections = connections;
         this.desk = new RelayDesk(context, connections.all());
         this.client = new RelayClient(context, connections.all(), neighbourhood);
         this.ipv4 = new Detection(now);
@@ -132,7 +127,7 @@ final class Traversal {
         List<PeerId> relays = new ArrayList<>(neighbourhood.relaysOf(wanted.peer));
         relays.remove(context.identity.peerId());
         for (int i = 0; i < relays.size(); i++) {
-            Connection relay = find.apply(relays.get((turn + i) % relays.size()));
+            Connection relay = connections.find(relays.get((turn + i) % relays.size()));
             if (relay != null && relay.isDirect()) {
                 client.connect(relay, wanted.peer, now);
                 break;
@@ -176,7 +171,7 @@ final class Traversal {
             return;
         }
         call(address, CHECK_SOCKET, token);
-        List<Connection> others = new ArrayList<>(connections.values());
+        List<Connection> others = new ArrayList<>(connections.all().values());
         others.removeIf(other -> other == from || !other.isDirect());
         context.drawn(CALLERS, others)
                 .forEach(caller -> caller.tell(Control.of(Control.CALL, token, 0, List.of(address)), now));
@@ -211,7 +206,7 @@ final class Traversal {
         client.tick(isReachable(now), hasOneFamily(now), now);
         boolean guessing = false;
         wakeAt = now + (now < hurriedUntil ? HURRIED : SECOND);
-        for (Connection connection : List.copyOf(connections.values())) {
+        for (Connection connection : connections.snapshot()) {
             connection.passage.tick(now);
             guessing |= connection.passage.usesSockets();
             wakeAt = Math.min(wakeAt, connection.passage.wakeAt());
@@ -229,7 +224,7 @@ final class Traversal {
 
     private void closeSockets() {
         TreeSet<Integer> unused = new TreeSet<>(context.sockets);
-        connections.values().forEach(connection -> unused.remove(StandIn.socket(connection.path())));
+        connections.all().values().forEach(connection -> unused.remove(StandIn.socket(connection.path())));
         unused.forEach(context.effects::closeSocket);
         context.sockets.removeAll(unused);
     }
@@ -239,7 +234,7 @@ final class Traversal {
         if (!detection.wantsCheck(now)) {
             return;
         }
-        List<Connection> able = new ArrayList<>(connections.values());
+        List<Connection> able = new ArrayList<>(connections.all().values());
         able.removeIf(connection -> {
             InetSocketAddress path = connection.path();
             return path == null
@@ -250,8 +245,7 @@ final class Traversal {
         if (!able.isEmpty()) {
             long token = context.randomLong();
             detection.checking(token, now);
-            able.get((int) Long.remainderUnsigned(context.randomLong(), able.size()))
-                    .tell(Control.of(Control.CHECK, token, 0), now);
+            context.drawn(1, able).get(0).tell(Control.of(Control.CHECK, token, 0), now);
         }
     }
 

@@ -3,7 +3,6 @@ package io.omerta.node.relay;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,30 @@ public final class Relay {
     private static final long IDLE_NANOS = 40_000_000_000L;
 
     /** Two peers between which datagrams are carried. */
-    public record Route(long id, PeerId first, PeerId second) {
+    public static final class Route {
+        private final long id;
+        private final PeerId first;
+        private final PeerId second;
+        private long usedAt;
+
+        private Route(long id, PeerId first, PeerId second) {
+            this.id = id;
+            this.first = first;
+            this.second = second;
+        }
+
+        public long id() {
+            return id;
+        }
+
+        public PeerId first() {
+            return first;
+        }
+
+        public PeerId second() {
+            return second;
+        }
+
         /** The other end, or null if a peer has no part in this route. */
         public @Nullable PeerId other(PeerId peer) {
             return peer.equals(first) ? second : peer.equals(second) ? first : null;
@@ -33,7 +55,6 @@ public final class Relay {
 
     private final Map<PeerId, Account> accounts = new LinkedHashMap<>();
     private final Map<Long, Route> routes = new LinkedHashMap<>();
-    private final Map<Long, Long> usedAt = new HashMap<>();
 
     /** Routes that gave way, and of which their ends do not know it yet. */
     private final List<Closed> displaced = new ArrayList<>();
@@ -61,12 +82,7 @@ public final class Relay {
      */
     public @Nullable Refusal reserve(PeerId peer, long now) {
         Account known = accounts.get(peer);
-        if (limits.enabled()
-                && (known == null || !known.resident)
-                && accounts.values().stream()
-                                .filter(account -> account.resident)
-                                .count()
-                        >= limits.peersMax() - limits.peersMax() / 4) {
+        if (limits.enabled() && (known == null || !known.resident) && !hasRoomForAResident()) {
             return Refusal.FULL;
         }
         Refusal refusal = admit(peer, now);
@@ -97,6 +113,12 @@ public final class Relay {
             known.renew(limits);
         }
         return null;
+    }
+
+    private boolean hasRoomForAResident() {
+        long residents =
+                accounts.values().stream().filter(account -> account.resident).count();
+        return residents < limits.peersMax() - limits.peersMax() / 4;
     }
 
     private boolean dismissGuest(long now) {
@@ -139,12 +161,8 @@ public final class Relay {
 
     private Optional<Route> idlest(Account account, long now) {
         return account.routes.values().stream()
-                .min(Comparator.comparingLong(this::usedAt))
-                .filter(route -> now - usedAt(route) >= IDLE_NANOS);
-    }
-
-    private long usedAt(Route route) {
-        return usedAt.getOrDefault(route.id, 0L);
+                .min(Comparator.comparingLong(route -> route.usedAt))
+                .filter(route -> now - route.usedAt >= IDLE_NANOS);
     }
 
     /**
@@ -167,7 +185,7 @@ public final class Relay {
             own.routes.put(wanted, route);
             other.routes.put(asker, route);
         }
-        usedAt.put(route.id, now);
+        route.usedAt = now;
         own.usedAt = now;
         return route;
     }
@@ -179,7 +197,6 @@ public final class Relay {
 
     private void remove(Route route) {
         routes.remove(route.id);
-        usedAt.remove(route.id);
         for (PeerId end : List.of(route.first, route.second)) {
             Account account = accounts.get(end);
             if (account != null) {
@@ -206,7 +223,7 @@ public final class Relay {
         }
         first.spend(length, now);
         second.spend(length, now);
-        usedAt.put(route.id, now);
+        route.usedAt = now;
         bytes += length;
         return true;
     }

@@ -62,6 +62,7 @@ final class Presence {
 
     private final Map<PeerId, Contact> contacts = new LinkedHashMap<>();
 
+    /** Bounded by the checks that this peer makes in a day. */
     private final Map<PeerId, Misses> misses = new LinkedHashMap<>();
 
     /** When anybody was last heard. */
