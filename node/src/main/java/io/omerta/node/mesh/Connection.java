@@ -314,9 +314,9 @@ final class Connection {
         }
     }
 
-    /** Queues a message, or gives false if too much is waiting. */
+    /** Queues a message that begins with its {@link MessageKind}, or gives false if too much is waiting. */
     boolean send(byte[] message, long now) {
-        boolean accepted = outbox.offer(message, now);
+        boolean accepted = outbox.offer(message[0], message, now);
         flush(now);
         return accepted;
     }

@@ -39,7 +39,7 @@ final class Delivery implements MessageHandler {
             return;
         }
         if (kind == MessageKind.TUNNEL) {
-            context.effects.tunnelled(from.peer, message);
+            context.effects.tunnelled(from.peer, message, from.outbox.roundTripNanos());
             return;
         }
         long number = numbered ? rest.getLong() : 0;

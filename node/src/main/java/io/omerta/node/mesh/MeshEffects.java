@@ -24,8 +24,12 @@ public interface MeshEffects {
     /** A message arrived; the array is the receiver's. */
     void received(PeerId from, byte[] message);
 
-    /** A message of a tunnel arrived, with an octet before it that is the mesh's; the array is the receiver's. */
-    default void tunnelled(PeerId from, byte[] message) {}
+    /**
+     * A message of a tunnel arrived, with an octet before it that is the mesh's; the array is the receiver's.
+     *
+     * @param roundTripNanos of the path to the peer, as far as is known
+     */
+    default void tunnelled(PeerId from, byte[] message, long roundTripNanos) {}
 
     /** A datagram of the bulk channel arrived; it is valid during the call. */
     void receivedBulk(PeerId from, int channel, ByteBuffer content);

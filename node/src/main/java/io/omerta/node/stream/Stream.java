@@ -24,7 +24,7 @@ public final class Stream {
     static final int WINDOW_MAX = 1 << 20;
 
     private static final int EARLY_MAX = 4_096;
-    private static final long REPEAT_NANOS = 10_000_000_000L;
+    static final long REPEAT_NANOS = 10_000_000_000L;
     private static final int BACKOFF_MAX = 3;
 
     enum Phase {
@@ -38,19 +38,13 @@ public final class Stream {
         OVER
     }
 
-    private record Chunk(long offset, byte[] message) {
-        int length() {
-            return message.length - Messages.DATA_AT;
-        }
-    }
-
     private final Tunnel tunnel;
     final int number;
     final Target target;
     Phase phase;
     Reason resetFor = Reason.LOST;
 
-    private final Deque<Chunk> underWay = new ArrayDeque<>();
+    private final Deque<Flight.Chunk> underWay = new ArrayDeque<>();
     private final Pieces unsent = new Pieces();
     private long written;
     private long received;
@@ -175,17 +169,28 @@ public final class Stream {
         }
     }
 
+    int unsentBytes() {
+        return unsent.bytes();
+    }
+
+    /** Bytes that were written, and are not known to have arrived. */
+    long unconfirmedBytes() {
+        return written - received;
+    }
+
     /** Sends the next message if there is one; whether there are more. */
-    boolean sendNext(Flight flight, long now) {
+    boolean sendNext(int bytesMax, boolean isInTurn, long now) {
+        if (unsent.bytes() > 0 && !underWay.isEmpty() && underWay.getFirst().isOverdue) {
+            return false; // until the other side answers
+        }
         if (phase == Phase.OPEN && unsent.bytes() > 0) {
-            int length = Math.min(unsent.bytes(), CHUNK_BYTES_MAX);
+            int length = Math.min(unsent.bytes(), bytesMax);
             long offset = written - unsent.bytes();
             ByteBuffer message =
                     tunnel.begin(Messages.DATA, number, Long.BYTES + length).putLong(offset);
             unsent.copy(0, length, message);
             unsent.drop(length);
-            underWay.addLast(new Chunk(offset, message.array()));
-            flight.began(length);
+            underWay.addLast(tunnel.flight().new Chunk(offset, message.array(), isInTurn, now));
             tunnel.carry(message.array());
             expectAnswer(now);
         }
@@ -270,7 +275,7 @@ public final class Stream {
      * @param has one more than there is if it has the end, too
      * @return whether this side may write more than before, or is rid of something
      */
-    boolean takeCredit(long has, long offered, Flight flight, long now) {
+    boolean takeCredit(long has, long offered, long now) {
         if (has > written - unsent.bytes() + (endSent ? 1 : 0)) {
             return false;
         }
@@ -286,13 +291,16 @@ public final class Stream {
             received = has;
             endReceived = has > written;
             while (!underWay.isEmpty()
-                    && underWay.getFirst().offset() + underWay.getFirst().length() <= has) {
-                flight.ended(underWay.removeFirst().length());
+                    && underWay.getFirst().offset + underWay.getFirst().length() <= has) {
+                underWay.removeFirst().confirmed(now);
             }
             repeats = 0;
             repeatAt = Long.MAX_VALUE;
             if (!underWay.isEmpty() || (endSent && !endReceived)) {
                 expectAnswer(now);
+            }
+            if (unsent.bytes() > 0) {
+                tunnel.wants(this);
             }
             finishIfDone();
         }
@@ -338,13 +346,20 @@ public final class Stream {
 
     /** Says again what the other side does not seem to have. */
     void repeat(long now) {
-        repeats++;
         repeatAt = Long.MAX_VALUE;
+        if (!underWay.isEmpty() && underWay.getFirst().mayBeQueued(now)) {
+            expectAnswer(now);
+            return;
+        }
+        repeats++;
         switch (phase) {
             case ASKING -> tunnel.sendQuestion(this);
             case RESETTING -> tunnel.sendReset(number, resetFor);
             case OPEN -> {
-                underWay.forEach(chunk -> tunnel.carry(chunk.message()));
+                for (Flight.Chunk chunk : underWay) {
+                    chunk.repeated(now);
+                    tunnel.carry(chunk.message);
+                }
                 if (endSent && !endReceived) {
                     sendEnd();
                 }
@@ -374,9 +389,7 @@ public final class Stream {
 
     /** The memory that its content takes. */
     long heldBytes() {
-        long sent = underWay.isEmpty()
-                ? 0
-                : written - unsent.bytes() - underWay.getFirst().offset();
+        long sent = underWay.isEmpty() ? 0 : written - unsent.bytes() - underWay.getFirst().offset;
         return ready.heldBytes() + earlyBytes + unsent.heldBytes() + sent;
     }
 
@@ -388,7 +401,7 @@ public final class Stream {
 
     /** Forgets what was to be sent. */
     void letGo() {
-        underWay.forEach(chunk -> tunnel.flight().ended(chunk.length()));
+        underWay.forEach(Flight.Chunk::givenUp);
         underWay.clear();
         unsent.drop(unsent.bytes());
         early.clear();

@@ -65,7 +65,6 @@ public final class Tunnel {
     private final Consumer<byte[]> carrier;
     private final Map<Integer, Stream> streams = new LinkedHashMap<>();
     private final Set<Integer> finished = new LinkedHashSet<>();
-    private final Set<Stream> wanting = new LinkedHashSet<>();
     private final Set<Stream> owing = new LinkedHashSet<>();
 
     /** Over for both sides, but its owner has not read all of it. */
@@ -132,7 +131,10 @@ public final class Tunnel {
         switch (message[Messages.TYPE_AT]) {
             case Messages.OPEN, Messages.CALL -> asked(message[Messages.TYPE_AT], number, rest);
             case Messages.DATAGRAM -> datagram(number, rest);
-            case Messages.HEARD -> datagramsHeard = number;
+            case Messages.HEARD -> {
+                datagramsHeard = number;
+                datagramAt = now;
+            }
             case Messages.PROBE -> {
                 if (counted(provider)) {
                     probed(number, rest);
@@ -206,7 +208,7 @@ public final class Tunnel {
                     case Messages.DATA -> counted(stream.take(rest.getLong(), message));
                     case Messages.END -> counted(stream.takeEnd(rest.getLong()));
                     case Messages.CREDIT -> {
-                        boolean news = stream.takeCredit(rest.getLong(), rest.getLong(), flight, now);
+                        boolean news = stream.takeCredit(rest.getLong(), rest.getLong(), now);
                         if (!news && stream.isSilent(now)) {
                             stream.tell(now, window());
                         }
@@ -248,7 +250,7 @@ public final class Tunnel {
     /** Sends a datagram at once, or drops it if the other side has not heard of many before it. */
     public void sendDatagram(int machinePort, int address, int port, ByteBuffer content, long time) {
         now = time;
-        if (now - datagramAt > SOON_NANOS) {
+        if (now - datagramAt > Stream.REPEAT_NANOS) {
             datagramsHeard = datagramsSent; // or nothing would ever go on after a loss
         }
         if (datagramsSent - datagramsHeard < DATAGRAMS_UNHEARD_MAX) {
@@ -310,6 +312,7 @@ public final class Tunnel {
         if (isConnected) {
             // The link may still bring what it holds; what it has given up is said again.
             streams.values().forEach(stream -> stream.hurry(now + SOON_NANOS));
+            datagramsHeard = datagramsSent;
         }
     }
 
@@ -324,16 +327,10 @@ public final class Tunnel {
         }
     }
 
-    /** Sends what may be sent by now. */
+    /** Sends what may be sent by now; also for the other tunnels of its flight, whose {@link #wakeAt} may change by it. */
     public void flush(long time) {
         now = time;
-        while (!wanting.isEmpty() && flight.hasRoom()) {
-            for (Iterator<Stream> i = wanting.iterator(); i.hasNext() && flight.hasRoom(); ) {
-                if (!i.next().sendNext(flight, now)) {
-                    i.remove();
-                }
-            }
-        }
+        flight.send(now);
         if (!owing.isEmpty()) {
             int window = window();
             for (Stream stream : new ArrayList<>(owing)) {
@@ -388,9 +385,6 @@ public final class Tunnel {
     /** When {@link #tick} has something to do. */
     public long wakeAt() {
         long at = owing.isEmpty() ? Long.MAX_VALUE : now + DELAY_NANOS;
-        if (!wanting.isEmpty()) {
-            at = now + DELAY_NANOS; // the flight is shared with other machines
-        }
         if (connected) {
             for (Stream stream : streams.values()) {
                 at = Math.min(at, stream.repeatAt());
@@ -435,7 +429,7 @@ public final class Tunnel {
     }
 
     void wants(Stream stream) {
-        wanting.add(stream);
+        flight.wants(stream);
     }
 
     void owes(Stream stream) {
@@ -446,7 +440,7 @@ public final class Tunnel {
         stream.letGo();
         stream.phase = Stream.Phase.OVER;
         streams.remove(stream.number);
-        wanting.remove(stream);
+        flight.forget(stream);
         owing.remove(stream);
         remember(stream.number);
     }

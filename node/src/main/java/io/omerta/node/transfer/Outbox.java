@@ -3,7 +3,6 @@ package io.omerta.node.transfer;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -12,11 +11,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending side of one peer: a bounded queue of messages, of which several are under way at once, so that a long one does
- * not hold up the short ones behind it. Not for use by several threads.
+ * The sending side of one peer: a bounded queue of messages in {@link Lane}s, which send a piece each in turn, so that neither a
+ * long message holds up a short one nor one kind another. Not for use by several threads.
  */
 public final class Outbox implements Box {
-    /** How much may wait for one peer. */
+    /** How much may wait for one peer; beyond it only a lane that holds little takes more. */
     static final int BYTES_MAX = 8 << 20;
 
     static final int MESSAGES_MAX = 4096;
@@ -24,7 +23,10 @@ public final class Outbox implements Box {
     /** After this time a message is given up. */
     static final long LIFETIME_NANOS = 60_000_000_000L;
 
-    private static final int UNDER_WAY_BYTES_MAX = 2 << 20;
+    /** Less than an {@link Inbox} holds; the longest messages leave a third of it to others. */
+    private static final int UNDER_WAY_BYTES_MAX = 3 << 20;
+
+    private static final int UNDER_WAY_WITH_LONGEST_BYTES_MAX = 2 << 20;
 
     /** What Java spends on a message beside its content. */
     private static final int OVERHEAD_BYTES = 256;
@@ -36,47 +38,17 @@ public final class Outbox implements Box {
 
     private static final int TIMEOUTS_TO_COLLAPSE = 3;
 
-    private static final class Message {
-        final byte[] content;
-        final long expiry;
-        final BitSet arrived = new BitSet();
-        long number;
-
-        /** Order of the last sending of each piece; 0 if it is not on its way. */
-        long[] orders = new long[0];
-
-        int next;
-
-        Message(byte[] content, long expiry) {
-            this.content = content;
-            this.expiry = expiry;
-        }
-
-        void begin(long newNumber) {
-            number = newNumber;
-            orders = new long[Fragment.count(content.length)];
-            arrived.clear();
-            next = 0;
-        }
-
-        boolean isWhollySent() {
-            return next == orders.length;
-        }
-    }
-
-    private record Piece(Message message, int index, long order, long sentAt) {
+    private record Piece(Outgoing message, int index, long order, long sentAt) {
         boolean isOnItsWay() {
             return message.orders[index] == order;
         }
     }
 
-    private final Deque<Message> waiting = new ArrayDeque<>();
+    /** Those that hold something, in turn. */
+    private final Deque<Lane> lanes = new ArrayDeque<>();
 
     /** By number, hence in the order in which they were begun. */
-    private final Map<Long, Message> underWay = new LinkedHashMap<>();
-
-    /** Those with pieces that were never sent, in turn. */
-    private final Deque<Message> unsent = new ArrayDeque<>();
+    private final Map<Long, Outgoing> underWay = new LinkedHashMap<>();
 
     private final Deque<Piece> lost = new ArrayDeque<>();
     private final Deque<Piece> sent = new ArrayDeque<>();
@@ -87,6 +59,7 @@ public final class Outbox implements Box {
     private long highestArrived;
     private int onTheirWay;
     private int queuedBytes;
+    private int queuedMessages;
     private int underWayBytes;
     private int timeouts;
     private int extra;
@@ -107,18 +80,39 @@ public final class Outbox implements Box {
         return nextNumber;
     }
 
+    /** Queues a message of kind 0. */
+    public boolean offer(byte[] content, long now) {
+        return offer(0, content, now);
+    }
+
     /**
      * Queues a message.
      *
+     * @param kind one of a few; it is not sent
      * @return false if too much is waiting; it is dropped then
      */
-    public boolean offer(byte[] content, long now) {
-        if (queuedBytes + content.length > BYTES_MAX || waiting.size() + underWay.size() >= MESSAGES_MAX) {
+    public boolean offer(int kind, byte[] content, long now) {
+        Lane lane = lane(kind, content.length);
+        if ((queuedBytes + content.length > BYTES_MAX || queuedMessages >= MESSAGES_MAX)
+                && !lane.hasRoomOfItsOwn(content.length)) {
             return false;
         }
+        if (lane.isEmpty()) {
+            lanes.addLast(lane);
+        }
+        lane.add(new Outgoing(lane, content, now + LIFETIME_NANOS));
         queuedBytes += content.length;
-        waiting.add(new Message(content, now + LIFETIME_NANOS));
+        queuedMessages++;
         return true;
+    }
+
+    private Lane lane(int kind, int length) {
+        for (Lane lane : lanes) {
+            if (lane.isFor(kind, length)) {
+                return lane;
+            }
+        }
+        return new Lane(kind, length);
     }
 
     /**
@@ -135,7 +129,7 @@ public final class Outbox implements Box {
         if (next == null) {
             return false;
         }
-        Message message = next.message;
+        Outgoing message = next.message;
         if (to.remaining() < 1 + Fragment.HEADER_BYTES + Fragment.length(message.content.length, next.index)) {
             lost.addFirst(next);
             return false;
@@ -153,52 +147,57 @@ public final class Outbox implements Box {
         return true;
     }
 
-    /** The next piece to send: first what was lost, then one of each message in turn. */
+    /** The next piece to send: first what was lost, then one of each lane in turn. */
     private @Nullable Piece next(long now) {
         for (Piece piece = lost.pollFirst(); piece != null; piece = lost.pollFirst()) {
-            Message message = piece.message;
+            Outgoing message = piece.message;
             if (underWay.get(message.number) == message
                     && message.orders[piece.index] == 0
                     && !message.arrived.get(piece.index)) {
                 return piece;
             }
         }
-        beginMore(now);
-        Message message = unsent.pollFirst();
-        if (message == null) {
-            return null;
+        expire(now);
+        for (int left = lanes.size(); left > 0; left--) {
+            Lane lane = lanes.removeFirst();
+            lanes.addLast(lane);
+            Outgoing message = sendable(lane);
+            if (message != null) {
+                if (message == lane.firstWaiting()) {
+                    lane.begin(nextNumber++);
+                    underWay.put(message.number, message);
+                    underWayBytes += message.content.length;
+                }
+                return new Piece(message, message.next++, 0, now);
+            }
         }
-        Piece piece = new Piece(message, message.next++, 0, now);
-        if (!message.isWhollySent()) {
-            unsent.addLast(message);
-        }
-        return piece;
+        return null;
     }
 
-    private void beginMore(long now) {
-        while (!waiting.isEmpty()) {
-            Message message = waiting.getFirst();
-            if (message.expiry < now) {
-                waiting.removeFirst();
-                queuedBytes -= message.content.length;
-                continue;
-            }
-            if (!mayBegin(message)) {
-                return;
-            }
-            waiting.removeFirst();
-            message.begin(nextNumber++);
-            underWay.put(message.number, message);
-            underWayBytes += message.content.length;
-            unsent.addLast(message);
+    /** The message of a lane of which a piece may be sent for the first time. */
+    private @Nullable Outgoing sendable(Lane lane) {
+        Outgoing halfSent = lane.halfSent();
+        if (halfSent != null) {
+            return halfSent;
         }
+        Outgoing waiting = lane.firstWaiting();
+        return waiting != null && mayBegin(waiting) ? waiting : null;
     }
 
-    private boolean mayBegin(Message message) {
-        Message oldest = first();
-        return oldest == null
-                || (underWayBytes + message.content.length <= UNDER_WAY_BYTES_MAX
-                        && nextNumber - oldest.number < Inbox.MESSAGES_KNOWN);
+    private boolean hasUnsent() {
+        for (Lane lane : lanes) {
+            if (sendable(lane) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean mayBegin(Outgoing message) {
+        int bytesMax = message.lane.isForLongest() ? UNDER_WAY_WITH_LONGEST_BYTES_MAX : UNDER_WAY_BYTES_MAX;
+        return underWay.isEmpty()
+                || (underWayBytes + message.content.length <= bytesMax
+                        && nextNumber - underWay.keySet().iterator().next() < Inbox.MESSAGES_KNOWN);
     }
 
     /**
@@ -212,14 +211,14 @@ public final class Outbox implements Box {
         }
         int stampMicros = from.getInt();
         int receipts = Byte.toUnsignedInt(from.get());
-        boolean full = !unsent.isEmpty() || onTheirWay >= pace.window() * 3 / 4;
+        boolean full = hasUnsent() || onTheirWay >= pace.window() * 3 / 4;
         int arrived = 0;
         for (int i = 0; i < receipts; i++) {
             Receipt receipt = Receipt.decode(from);
             if (receipt == null) {
                 return false;
             }
-            Message message = underWay.get(receipt.message());
+            Outgoing message = underWay.get(receipt.message());
             if (message != null) {
                 arrived += settle(message, receipt);
             }
@@ -237,7 +236,7 @@ public final class Outbox implements Box {
         return true;
     }
 
-    private int settle(Message message, Receipt receipt) {
+    private int settle(Outgoing message, Receipt receipt) {
         int pieces = message.orders.length;
         int below = Math.min(receipt.below(), pieces);
         int arrived = 0;
@@ -255,7 +254,7 @@ public final class Outbox implements Box {
         return arrived;
     }
 
-    private int settle(Message message, int index) {
+    private int settle(Outgoing message, int index) {
         if (index >= message.next) {
             return 0; // acknowledged before it was sent: the peer is confused
         }
@@ -265,23 +264,31 @@ public final class Outbox implements Box {
         return 1;
     }
 
-    private void takeOffItsWay(Message message, int index) {
+    private void takeOffItsWay(Outgoing message, int index) {
         if (message.orders[index] != 0) {
             message.orders[index] = 0;
             onTheirWay--;
         }
     }
 
-    private void drop(Message message) {
-        for (int i = 0; i < message.next; i++) {
-            takeOffItsWay(message, i);
+    private void drop(Outgoing message) {
+        halt(message);
+        message.lane.remove(message);
+        if (message.lane.isEmpty()) {
+            lanes.remove(message.lane);
         }
-        underWay.remove(message.number);
-        if (!message.isWhollySent()) {
-            unsent.remove(message);
-        }
-        underWayBytes -= message.content.length;
         queuedBytes -= message.content.length;
+        queuedMessages--;
+    }
+
+    /** A message is not under way any more, if it was. */
+    private void halt(Outgoing message) {
+        if (underWay.remove(message.number, message)) {
+            underWayBytes -= message.content.length;
+            for (int i = 0; i < message.next; i++) {
+                takeOffItsWay(message, i);
+            }
+        }
     }
 
     /** What was overtaken is lost once a quarter of a round trip more than usual has passed (RFC 8985, 6.2). */
@@ -305,7 +312,7 @@ public final class Outbox implements Box {
     /** When {@link #tick} or {@link #write} has something to do; {@link Long#MAX_VALUE} if that depends on others. */
     public long wakeAt(long now) {
         long timeout = onTheirWay == 0 ? Long.MAX_VALUE : timerFrom + timeoutNanos();
-        boolean more = !lost.isEmpty() || !unsent.isEmpty() || (!waiting.isEmpty() && mayBegin(waiting.getFirst()));
+        boolean more = !lost.isEmpty() || hasUnsent();
         return more && onTheirWay < pace.window() ? Math.min(timeout, pace.nextAt(now)) : timeout;
     }
 
@@ -337,16 +344,20 @@ public final class Outbox implements Box {
     }
 
     private void expire(long now) {
-        for (Message oldest = first(); oldest != null && oldest.expiry < now; oldest = first()) {
+        for (Outgoing oldest = oldest(); oldest != null && oldest.expiry < now; oldest = oldest()) {
             drop(oldest);
-        }
-        while (!waiting.isEmpty() && waiting.getFirst().expiry < now) {
-            queuedBytes -= waiting.removeFirst().content.length;
         }
     }
 
-    private @Nullable Message first() {
-        return underWay.isEmpty() ? null : underWay.values().iterator().next();
+    private @Nullable Outgoing oldest() {
+        Outgoing oldest = null;
+        for (Lane lane : lanes) {
+            Outgoing first = lane.oldest();
+            if (first != null && (oldest == null || first.expiry < oldest.expiry)) {
+                oldest = first;
+            }
+        }
+        return oldest;
     }
 
     /** How often in a row a timeout has passed without any acknowledgement. */
@@ -369,17 +380,14 @@ public final class Outbox implements Box {
      * given up, since nothing may arrive twice; the rest is sent again from the beginning.
      */
     public void restart() {
-        List<Message> again = new ArrayList<>();
-        for (Message message : List.copyOf(underWay.values())) {
-            boolean mayHaveArrived = message.isWhollySent();
-            drop(message);
-            if (!mayHaveArrived) {
-                again.add(message);
-                queuedBytes += message.content.length;
+        for (Outgoing message : List.copyOf(underWay.values())) {
+            if (message.isWhollySent()) {
+                drop(message);
+            } else {
+                halt(message);
+                message.lane.takeBack();
             }
         }
-        Collections.reverse(again);
-        again.forEach(waiting::addFirst);
         sent.clear();
         lost.clear();
         timeouts = 0;
@@ -388,12 +396,12 @@ public final class Outbox implements Box {
 
     @Override
     public int heldBytes() {
-        return queuedBytes + OVERHEAD_BYTES * (waiting.size() + underWay.size());
+        return queuedBytes + OVERHEAD_BYTES * queuedMessages;
     }
 
     @Override
     public long waitedNanos(long now) {
-        Message oldest = underWay.isEmpty() ? waiting.peekFirst() : first();
+        Outgoing oldest = oldest();
         return oldest == null ? 0 : now - (oldest.expiry - LIFETIME_NANOS);
     }
 

@@ -4,7 +4,9 @@ package io.omerta.node.transfer;
  * How fast a path is sent to: a window of pieces that may be on their way, spread over a round trip. The window shrinks by
  * three tenths when a twentieth of a round's pieces is lost while round trips are longer than they could be, as they are
  * where a queue is full; without such a queue only when a fifth is, so that a bad radio link is not taken for a full one.
- * Otherwise it grows. It never falls below the ten that RFC 6928 lets everybody begin with.
+ * It also shrinks while a queue holds a second or more, as those of some modems do without dropping anything; a queue
+ * that stays when the window is at its smallest is somebody else's, and counts as part of the path. Otherwise it grows.
+ * It never falls below the ten that RFC 6928 lets everybody begin with.
  */
 final class Pace {
     static final int WINDOW_MIN = 10;
@@ -15,6 +17,8 @@ final class Pace {
     private static final double SHRINKING = 0.7;
     private static final int BURST = 16;
     private static final long MILLI = 1_000_000;
+    private static final long QUEUE_NANOS_MAX = 1_000 * MILLI;
+    private static final int ROUNDS_TO_BLAME_OTHERS = 8;
     private static final long INITIAL_ROUND_TRIP = 100 * MILLI;
 
     private double window = 2 * WINDOW_MIN;
@@ -22,6 +26,11 @@ final class Pace {
     private long smoothed;
     private long variation;
     private long shortest = Long.MAX_VALUE;
+
+    /** The round trip without a queue of this side's making. */
+    private long unloaded = Long.MAX_VALUE;
+
+    private int bloatedRoundsAtMinimum;
 
     /** The last piece of the current round, by order of sending. */
     private long roundEnd;
@@ -74,6 +83,7 @@ final class Pace {
 
     void measured(long roundTrip) {
         shortest = Math.min(shortest, roundTrip);
+        unloaded = Math.min(unloaded, roundTrip);
         if (smoothed == 0) {
             smoothed = Math.max(1, roundTrip);
             variation = roundTrip / 2;
@@ -96,7 +106,8 @@ final class Pace {
      */
     void arrived(int pieces, long highestOrder, long latestOrder, boolean full) {
         arrivedInRound += pieces;
-        if (probing && full) {
+        boolean bloated = smoothed - QUEUE_NANOS_MAX > unloaded;
+        if (probing && full && !bloated) {
             window = Math.min(WINDOW_MAX, window + pieces);
         }
         if (highestOrder < roundEnd) {
@@ -104,11 +115,16 @@ final class Pace {
         }
         boolean queue = smoothed > shortest + shortest / 4 + MILLI;
         double tolerated = queue ? LOSS_WITH_QUEUE : LOSS_WITHOUT_QUEUE;
-        if (lostInRound > 1 && lostInRound > tolerated * (arrivedInRound + lostInRound)) {
+        if (bloated || (lostInRound > 1 && lostInRound > tolerated * (arrivedInRound + lostInRound))) {
             window = Math.max(WINDOW_MIN, window * SHRINKING);
             probing = false;
         } else if (full && !probing) {
             window = Math.min(WINDOW_MAX, window + Math.max(1, window / 16));
+        }
+        bloatedRoundsAtMinimum = bloated && window == WINDOW_MIN ? bloatedRoundsAtMinimum + 1 : 0;
+        if (bloatedRoundsAtMinimum == ROUNDS_TO_BLAME_OTHERS) {
+            unloaded = smoothed;
+            probing = true;
         }
         roundEnd = latestOrder + 1;
         arrivedInRound = 0;
@@ -120,5 +136,6 @@ final class Pace {
         window = WINDOW_MIN;
         probing = true;
         shortest = Long.MAX_VALUE;
+        unloaded = Long.MAX_VALUE;
     }
 }

@@ -44,17 +44,18 @@ public final class Tunnels implements AutoCloseable {
         private final long key;
         private final PeerId peer;
         private final Worker worker;
+        private final Flight flight;
         public final Tunnel tunnel;
 
         private Line(long key, PeerId peer, boolean provider, Worker worker) {
             this.key = key;
             this.peer = peer;
             this.worker = worker;
-            this.tunnel = new Tunnel(
-                    key, provider, life, flights.computeIfAbsent(peer, unknown -> new Flight()), worker, message -> {
-                        traffic.sentBytes.add(message.length);
-                        carrier.accept(peer, message);
-                    });
+            this.flight = flights.computeIfAbsent(peer, unknown -> new Flight());
+            this.tunnel = new Tunnel(key, provider, life, flight, worker, message -> {
+                traffic.sentBytes.add(message.length);
+                carrier.accept(peer, message);
+            });
         }
 
         /** Asks the provider for a sign of the machine, which is to contain the nonce that this gives. */
@@ -74,6 +75,10 @@ public final class Tunnels implements AutoCloseable {
         public void close() {
             lines.remove(key);
             tunnel.loseAll();
+            if (lines.values().stream().noneMatch(other -> other.peer.equals(peer))) {
+                flights.remove(peer);
+            }
+            changed(); // others may send what this one has left room for
         }
     }
 
@@ -141,8 +146,12 @@ public final class Tunnels implements AutoCloseable {
         return ByteBuffer.wrap(session.toByteArray()).getLong();
     }
 
-    /** Takes a message of a peer; from any thread. */
-    public void received(PeerId from, byte[] message) {
+    /**
+     * Takes a message of a peer; from any thread.
+     *
+     * @param roundTripNanos of the path to it
+     */
+    public void received(PeerId from, byte[] message, long roundTripNanos) {
         Long key = Tunnel.sessionOf(message);
         int bytes = message.length + WAITING_OVERHEAD_BYTES;
         if (key == null || waitingBytes.addAndGet(bytes) > WAITING_BYTES_MAX) {
@@ -155,6 +164,7 @@ public final class Tunnels implements AutoCloseable {
             Line line = lines.get(key);
             if (line != null && line.peer.equals(from)) {
                 traffic.receivedBytes.add(message.length);
+                line.flight.pathTakes(roundTripNanos);
                 long refused = line.tunnel.refused();
                 line.tunnel.receive(message, System.nanoTime());
                 if (line.tunnel.refused() > refused) {
@@ -192,6 +202,8 @@ public final class Tunnels implements AutoCloseable {
             } else {
                 line.tunnel.flush(now);
             }
+        }
+        for (Line line : lines.values()) {
             next = Math.min(next, Math.min(line.worker.wakeAt(), line.tunnel.wakeAt()));
         }
         if (next < alarmAt || alarm == null) {

@@ -108,10 +108,10 @@ final class EffectsOnSocket implements MeshEffects {
     }
 
     @Override
-    public void tunnelled(PeerId from, byte[] message) {
+    public void tunnelled(PeerId from, byte[] message, long roundTripNanos) {
         TunnelHandler handler = tunnelHandler;
         if (handler != null) {
-            handler.received(from, message);
+            handler.received(from, message, roundTripNanos);
         }
     }
 

@@ -9,6 +9,7 @@ public interface TunnelHandler {
      * A message arrived.
      *
      * @param message belongs to the handler; its first octet says nothing
+     * @param roundTripNanos of the path to the peer, as far as is known
      */
-    void received(PeerId from, byte[] message);
+    void received(PeerId from, byte[] message, long roundTripNanos);
 }

@@ -42,8 +42,8 @@ class EgressTest {
 
     private final AtomicReference<Tunnels> toProvider = new AtomicReference<>();
     private final Tunnels consumer =
-            new Tunnels((to, message) -> toProvider.get().received(PEER, message));
-    private final Tunnels provider = new Tunnels((to, message) -> consumer.received(PEER, message));
+            new Tunnels((to, message) -> toProvider.get().received(PEER, message, 0));
+    private final Tunnels provider = new Tunnels((to, message) -> consumer.received(PEER, message, 0));
     private final Machine machine = new Machine();
     private ServerSocket server;
     private Tunnels.Line line;

@@ -34,8 +34,8 @@ class PrivateNetworkTest {
     private static final int NAMES = 53;
 
     private final AtomicReference<Tunnels> provider = new AtomicReference<>();
-    private final Tunnels consumer = new Tunnels((to, message) -> provider.get().received(PEER, message));
-    private final Tunnels machines = new Tunnels((to, message) -> consumer.received(PEER, message));
+    private final Tunnels consumer = new Tunnels((to, message) -> provider.get().received(PEER, message, 0));
+    private final Tunnels machines = new Tunnels((to, message) -> consumer.received(PEER, message, 0));
     private int sessions;
 
     /** A machine whose programs are in this test: sends what it is given, and keeps what comes. */

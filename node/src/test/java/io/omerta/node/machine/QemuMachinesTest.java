@@ -96,8 +96,8 @@ class QemuMachinesTest {
         ExecutorService lookups = Executors.newSingleThreadExecutor();
         Path own = Files.createDirectories(folder.resolve("too long, for a socket".repeat(5)));
         try (ServerSocket web = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-                Tunnels consumer = new Tunnels((to, message) -> provider.get().received(CONSUMER, message));
-                Tunnels ofProvider = new Tunnels((to, message) -> consumer.received(CONSUMER, message))) {
+                Tunnels consumer = new Tunnels((to, message) -> provider.get().received(CONSUMER, message, 0));
+                Tunnels ofProvider = new Tunnels((to, message) -> consumer.received(CONSUMER, message, 0))) {
             provider.set(ofProvider);
             lookups.execute(() -> serve(web, "hello machine"));
             QemuMachines machines = new QemuMachines(
@@ -156,7 +156,7 @@ class QemuMachinesTest {
                         machines.console(SESSION).contains("the machine is up"), "reading the console leaves it there");
             }
             assertTrue(consumer.traffic().bytes().getOrDefault("sent", 0L) > 65_536);
-            ofProvider.received(CONSUMER, new byte[3]);
+            ofProvider.received(CONSUMER, new byte[3], 0);
             assertEquals(1L, ofProvider.traffic().dropped().get("message_broken"));
             machine.pause(true);
             while (machine.answer(SESSION, nonce).isPresent()) {

@@ -111,7 +111,31 @@ final class SimulatedNetwork {
         }
     }
 
+    /** The way out of a machine: one datagram after the other, behind a queue that drops what it has no room for. */
+    private static final class Uplink {
+        private static final int HEADER_BYTES = 28;
+
+        final long bytesPerSecond;
+        final long queueBytes;
+        long freeAt;
+
+        Uplink(long bytesPerSecond, long queueBytes) {
+            this.bytesPerSecond = bytesPerSecond;
+            this.queueBytes = queueBytes;
+        }
+
+        /** How long a datagram takes to leave; negative if it is dropped. */
+        long pass(int bytes, long now) {
+            if ((freeAt - now) / (double) SECOND * bytesPerSecond > queueBytes) {
+                return -1;
+            }
+            freeAt = Math.max(freeAt, now) + (bytes + HEADER_BYTES) * SECOND / bytesPerSecond;
+            return freeAt - now;
+        }
+    }
+
     final Random random;
+    private final Map<InetSocketAddress, Uplink> uplinks = new HashMap<>();
     private final PriorityQueue<Arrival> travelling =
             new PriorityQueue<>(Comparator.comparingLong(Arrival::at).thenComparingLong(Arrival::order));
     private final Map<InetSocketAddress, SimulatedNode> nodes = new LinkedHashMap<>();
@@ -183,6 +207,11 @@ final class SimulatedNetwork {
         }
     }
 
+    /** Lets a machine send no faster than so; all others have no limit. */
+    void uplink(SimulatedNode node, long bytesPerSecond, long queueBytes) {
+        uplinks.put(node.address, new Uplink(bytesPerSecond, queueBytes));
+    }
+
     /** Loses some datagrams always. */
     void swallow(Predicate<Captured> which) {
         swallowed = which;
@@ -213,8 +242,10 @@ final class SimulatedNetwork {
         if (capturing) {
             captured.add(new Captured(from, to, content));
         }
-        if (!unplugged.contains(node.address.getAddress()) && random.nextDouble() >= loss) {
-            carry(new Captured(from, to, content), realm);
+        Uplink uplink = uplinks.get(node.address);
+        long queued = uplink == null ? 0 : uplink.pass(length, now);
+        if (queued >= 0 && !unplugged.contains(node.address.getAddress()) && random.nextDouble() >= loss) {
+            carry(new Captured(from, to, content), realm, queued);
         }
     }
 
@@ -226,17 +257,17 @@ final class SimulatedNetwork {
 
     /** Sends a datagram from any address, as somebody who forges sources can. */
     void inject(InetSocketAddress from, InetSocketAddress to, byte[] content) {
-        carry(new Captured(from, to, content), null);
+        carry(new Captured(from, to, content), null, 0);
     }
 
-    private void carry(Captured datagram, @Nullable Nat realm) {
+    private void carry(Captured datagram, @Nullable Nat realm, long queuedNanos) {
         if (swallowed.test(datagram)) {
             return;
         }
         if (travelling.size() >= TRAVELLING_MAX) {
             throw new AssertionError("a storm of datagrams at " + now / SECOND + " s, the last from " + datagram.from);
         }
-        long travel = delay + (jitter == 0 ? 0 : random.nextLong(jitter));
+        long travel = queuedNanos + delay + (jitter == 0 ? 0 : random.nextLong(jitter));
         travelling.add(new Arrival(now + travel, order++, datagram, realm));
     }
 

@@ -26,12 +26,15 @@ final class SimulatedNode implements MeshEffects {
 
     record Received(PeerId from, byte[] content) {}
 
+    record Tunnelled(byte[] content, long roundTripNanos) {}
+
     final SimulatedNetwork network;
     final InetSocketAddress address;
     final SimulatedNetwork.@Nullable Nat nat;
     final Identity identity;
     private final MeshSettings settings;
     final List<Received> received = new ArrayList<>();
+    final List<Tunnelled> tunnelled = new ArrayList<>();
     final List<byte[]> bulk = new ArrayList<>();
     final List<PeerId> joined = new ArrayList<>();
     final List<PeerId> left = new ArrayList<>();
@@ -249,6 +252,11 @@ final class SimulatedNode implements MeshEffects {
     @Override
     public void received(PeerId from, byte[] message) {
         received.add(new Received(from, message));
+    }
+
+    @Override
+    public void tunnelled(PeerId from, byte[] message, long roundTripNanos) {
+        tunnelled.add(new Tunnelled(message, roundTripNanos));
     }
 
     @Override

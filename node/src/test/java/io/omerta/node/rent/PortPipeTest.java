@@ -78,8 +78,8 @@ class PortPipeTest {
         AtomicReference<Tunnels> back = new AtomicReference<>();
         Path socket = folder.resolve("desk").resolve("socket");
         try (Tunnels provider = new Tunnels(
-                        (to, message) -> Objects.requireNonNull(back.get()).received(PEER, message));
-                Tunnels consumer = new Tunnels((to, message) -> provider.received(PEER, message))) {
+                        (to, message) -> Objects.requireNonNull(back.get()).received(PEER, message, 0));
+                Tunnels consumer = new Tunnels((to, message) -> provider.received(PEER, message, 0))) {
             back.set(consumer);
             provider.run(() -> provider.open(SESSION, PEER, true, machine));
             Tenancy tenancy = new Tenancy(

@@ -56,11 +56,11 @@ class TunnelsTest {
     }
 
     private void fill(int session, int number, boolean isLeft) throws Exception {
-        tunnels.received(PEER, message(session, 2, number, 2).array());
-        tunnels.received(PEER, message(session, 4, number, 8 + CHUNK).array());
+        tunnels.received(PEER, message(session, 2, number, 2).array(), 0);
+        tunnels.received(PEER, message(session, 4, number, 8 + CHUNK).array(), 0);
         if (isLeft) {
-            tunnels.received(PEER, message(session, 6, number, 8).putLong(CHUNK).array());
-            tunnels.received(PEER, message(session, 7, number, 1).put((byte) 6).array());
+            tunnels.received(PEER, message(session, 6, number, 8).putLong(CHUNK).array(), 0);
+            tunnels.received(PEER, message(session, 7, number, 1).put((byte) 6).array(), 0);
         }
         tunnels.loop().submit(() -> {}).get();
     }
