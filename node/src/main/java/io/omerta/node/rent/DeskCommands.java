@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The owner's commands about machines. */
 final class DeskCommands implements MachineDesk.Handler {
+    private static final String LOST = "this node has lost its session, as it does by a backup that is put back;"
+            + " what was paid is in \"omerta node wallet\"";
+
     private static final int PORT_MAX = 65_535;
 
     private final Tenant tenant;
@@ -153,7 +156,7 @@ final class DeskCommands implements MachineDesk.Handler {
                     .put("seconds", rented.seconds())
                     .put("credits_per_hour", Amount.text(rented.microsPerHour()))
                     .put("credits_paid", Amount.text(standing.paidMicros()))
-                    .put("problem", standing.problem());
+                    .put("problem", tenant.isLost(rented) ? LOST : standing.problem());
             if (standing.stage() == Payment.Stage.RUNNING) {
                 tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds));
             }

@@ -115,7 +115,7 @@ public final class Landlord implements AutoCloseable {
         this.images = images;
         this.terms = terms;
         this.check = check;
-        this.fetch = new PartFetch(images, asking);
+        this.fetch = new PartFetch(images, asking, System::nanoTime);
     }
 
     /** Gives it what it rents out; it promises nothing before. */

@@ -8,22 +8,51 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the parts of an image that a provider lacks from its consumer, piece by piece. */
+/** Brings the parts of an image that a provider lacks from its consumer, piece by piece, and once for all machines that need them. */
 final class PartFetch {
     static final int PIECE_BYTES = 512 << 10;
 
-    private static final int AT_ONCE = 4;
+    private static final int AT_ONCE_MAX = 4;
     private static final int TRIES = 3;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
+    /** After so much silence the image is given up. */
+    static final long SILENCE_NANOS_MAX = TRIES * PATIENCE.toNanos();
+
+    /** One more piece is asked for at once if one takes less; else they would only wait for each other, until patience is over. */
+    private static final long QUICK_NANOS = 4_000_000_000L;
+
+    private static final long LOOK_MILLIS = 100;
+
+    private record Origin(PeerId consumer, Hash part) {}
+
+    private record Question(CompletableFuture<byte[]> answer, long askedAt) {}
+
+    /** A part that is on its way. */
+    private static final class Coming {
+        final CountDownLatch over = new CountDownLatch(1);
+        final AtomicLong bytes = new AtomicLong();
+    }
+
+    /** By consumer, too: one that sends nothing holds up nobody else. */
+    private final Map<Origin, Coming> coming = new ConcurrentHashMap<>();
+
     private final ImageStore images;
     private final Asking asking;
+    private final LongSupplier nanos;
 
-    PartFetch(ImageStore images, Asking asking) {
+    PartFetch(ImageStore images, Asking asking, LongSupplier nanos) {
+        this.nanos = nanos;
         this.images = images;
         this.asking = asking;
     }
@@ -37,25 +66,69 @@ final class PartFetch {
     void all(PeerId from, Image image, Progress progress) throws IOException {
         long there = 0;
         for (Image.Part part : image.parts()) {
-            if (!images.has(part)) {
-                long before = there;
-                images.receive(part, receiver -> {
-                    long got = 0;
-                    Deque<CompletableFuture<byte[]>> asked = new ArrayDeque<>();
-                    long next = 0;
-                    while (got < part.bytes()) {
-                        for (; asked.size() < AT_ONCE && next * PIECE_BYTES < part.bytes(); next++) {
-                            asked.add(ask(from, part, next));
-                        }
-                        byte[] piece = piece(asked.remove(), from, part, got / PIECE_BYTES);
-                        receiver.take(piece);
-                        got += piece.length;
-                        progress.accept(before + got);
-                    }
-                });
+            long before = there;
+            boolean isThere = images.has(part);
+            while (!isThere) {
+                isThere = bring(from, part, bytes -> progress.accept(before + bytes));
             }
             there += part.bytes();
             progress.accept(there);
+        }
+    }
+
+    /** Fetches a part, or waits for the end of another attempt to; gives whether it is there then. */
+    private boolean bring(PeerId from, Image.Part part, Progress progress) throws IOException {
+        Origin origin = new Origin(from, part.hash());
+        Coming mine = new Coming();
+        Coming earlier = coming.putIfAbsent(origin, mine);
+        if (earlier != null) {
+            watch(earlier, progress);
+            return images.has(part);
+        }
+        try {
+            if (!images.has(part)) {
+                images.receive(
+                        part,
+                        receiver -> fetch(from, part, piece -> {
+                            receiver.take(piece);
+                            progress.accept(mine.bytes.addAndGet(piece.length));
+                        }));
+            }
+            return true;
+        } finally {
+            coming.remove(origin);
+            mine.over.countDown();
+        }
+    }
+
+    private static void watch(Coming part, Progress progress) throws IOException {
+        try {
+            long told = 0;
+            while (!part.over.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (part.bytes.get() > told) {
+                    told = part.bytes.get();
+                    progress.accept(told);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    private void fetch(PeerId from, Image.Part part, ImageStore.Receiver receiver) throws IOException {
+        Deque<Question> asked = new ArrayDeque<>();
+        int atOnce = 1;
+        long next = 0;
+        for (long number = 0; number * PIECE_BYTES < part.bytes(); number++) {
+            for (; asked.size() < atOnce && next * PIECE_BYTES < part.bytes(); next++) {
+                asked.add(new Question(ask(from, part, next), nanos.getAsLong()));
+            }
+            Question oldest = asked.remove();
+            byte[] piece = piece(oldest.answer(), from, part, number);
+            boolean quick = nanos.getAsLong() - oldest.askedAt() < QUICK_NANOS;
+            atOnce = quick ? Math.min(AT_ONCE_MAX, atOnce + 1) : Math.max(1, atOnce - 1);
+            receiver.take(piece);
         }
     }
 

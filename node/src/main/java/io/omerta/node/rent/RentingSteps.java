@@ -7,6 +7,7 @@ import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -22,10 +23,9 @@ public final class RentingSteps {
         void line(String text) throws IOException;
     }
 
-    private static final long FETCH_NANOS = 900_000_000_000L;
     private static final long LOCK_NANOS = 600_000_000_000L;
     private static final long SSH_NANOS = 60_000_000_000L;
-    private static final long POLL_MILLIS = 100;
+    private static final long POLL_NANOS = 100_000_000;
     private static final long TELL_NANOS = 5_000_000_000L;
     private static final int SALT_BYTES = 32;
     private static final int CONSOLE_LINES = 12;
@@ -162,37 +162,31 @@ public final class RentingSteps {
                         .with("seconds", wish.seconds())
                         .with("micros_per_hour", offer.microsPerHour()));
         say.line("reserved with " + name(offer) + " at " + Amount.text(offer.microsPerHour()) + " credits an hour");
-        long until = System.nanoTime() + FETCH_NANOS;
-        long toldAt = System.nanoTime();
-        long fetched = 0;
-        for (Note state = state(offer, session);
-                !state.text("state").equals("reserved");
-                state = state(offer, session)) {
-            if (state.text("state").equals("failed")) {
-                throw new RentException("it did not get the image: " + state.text("trouble"));
-            }
-            if (state.number("fetched") - fetched >= PartFetch.PIECE_BYTES && fetched < image.bytes()) {
-                fetched = state.number("fetched");
-                until = System.nanoTime() + FETCH_NANOS;
-            } else if (System.nanoTime() - until > 0) {
-                throw new RentException("it has taken nothing of the image for a quarter of an hour");
-            }
-            if (System.nanoTime() - toldAt > TELL_NANOS) {
-                toldAt = System.nanoTime();
-                say.line("the provider has " + (state.number("fetched") >> 20) + " of " + (image.bytes() >> 20)
-                        + " MiB of the image");
-            }
-            pause();
-        }
+        new ImageWatch(watching(offer.provider(), session), image.bytes(), say).await();
     }
 
-    private Note state(Offer offer, Hash session) {
-        return tenant.ask(offer.provider(), Note.about("state").with("session", session));
+    private ImageWatch.Port watching(PeerId provider, Hash session) {
+        return new ImageWatch.Port() {
+            @Override
+            public Optional<Note> state() {
+                return tenant.answer(provider, Note.about("state").with("session", session));
+            }
+
+            @Override
+            public long nanos() {
+                return System.nanoTime();
+            }
+
+            @Override
+            public void sleep(long nanos) {
+                pause(nanos);
+            }
+        };
     }
 
-    private static void pause() {
+    private static void pause(long nanos) {
         try {
-            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+            TimeUnit.NANOSECONDS.sleep(nanos);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RentException("interrupted", e);
@@ -272,7 +266,7 @@ public final class RentingSteps {
                                 ? "still waiting for the lock, which this node's witnesses have to sign"
                                 : "still waiting for the machine");
             }
-            pause();
+            pause(POLL_NANOS);
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -46,6 +47,8 @@ public final class Tenant implements AutoCloseable {
             Supplier<List<PeerId>> neighbours,
             Tunnels tunnels,
             Names names) {}
+
+    static final String SILENT = "the provider does not answer";
 
     private static final Duration ANSWER = Duration.ofSeconds(5);
     private static final long LOCKING_MILLIS_MAX = 1_800_000;
@@ -344,6 +347,11 @@ public final class Tenant implements AutoCloseable {
         return bills.standing(rented.session());
     }
 
+    /** Whether nothing is known of a machine's session, nor will be. */
+    boolean isLost(Rented rented) {
+        return !tenancies.containsKey(rented.session()) && standing(rented).stage() == Payment.Stage.LOCKING;
+    }
+
     /**
      * The machine that somebody means.
      *
@@ -404,12 +412,17 @@ public final class Tenant implements AutoCloseable {
 
     /** Asks a provider, and gives an answer that is none of its refusals. */
     Note ask(PeerId provider, Note question) {
+        return answer(provider, question).orElseThrow(() -> new RentException(SILENT));
+    }
+
+    /** The same, or nothing if it does not answer in time. */
+    Optional<Note> answer(PeerId provider, Note question) {
         Note answer;
         try {
             answer = Note.read(
                     ports.asking().ask(provider, question.encode(), ANSWER).join());
-        } catch (CompletionException e) {
-            throw new RentException("the provider does not answer", e);
+        } catch (CompletionException silent) {
+            return Optional.empty();
         }
         if (answer == null) {
             throw new RentException("the provider does not understand what it is asked");
@@ -417,7 +430,7 @@ public final class Tenant implements AutoCloseable {
         if (!answer.refusal().isEmpty()) {
             throw new RentException("the provider says: " + answer.refusal());
         }
-        return answer;
+        return Optional.of(answer);
     }
 
     /** Ends what is over or unwanted. To be called every second or so. */

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JobFleetTest {
     private static final PeerId PEER = PeerId.of(new byte[PeerId.BYTES]);
@@ -56,6 +58,20 @@ class JobFleetTest {
             try (Tenant third = tenant(folder, tunnels, UNKNOWN)) {
                 assertEquals(UNKNOWN, third.standing(rented));
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "60, true"})
+    void aLockThatIsNeverHeardOfAgainIsLost(long minutesAgo, boolean lost, @TempDir Path folder) throws IOException {
+        long since = System.currentTimeMillis() - minutesAgo * 60_000;
+        Rented rented = new Rented(SESSION, PEER, "small", SIZE, 1, 3_600, List.of(), "", 0, since, "");
+        rented.write(folder);
+        try (Tunnels tunnels = new Tunnels((to, message) -> {});
+                Tenant tenant = tenant(folder, tunnels, UNKNOWN)) {
+            tenant.look();
+
+            assertEquals(lost, tenant.isLost(rented));
         }
     }
 
