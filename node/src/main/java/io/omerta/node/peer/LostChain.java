@@ -103,7 +103,9 @@ public final class LostChain {
     /** All who are there have told what they know. */
     private static Optional<Chain> found(Recollection recollection) {
         Recollection.State state = recollection.state();
-        return state == Recollection.State.LISTENING || state == Recollection.State.WHOLE
+        return state == Recollection.State.LISTENING
+                        || state == Recollection.State.AMONG_STRANGERS
+                        || state == Recollection.State.WHOLE
                 ? Optional.ofNullable(recollection.chain())
                 : Optional.empty();
     }

@@ -273,6 +273,22 @@ class RunningNodeTest {
     }
 
     @Test
+    void aCopyThatNoNeighbourKnowsSaysWhatItWaitsFor() throws Exception {
+        NodeFolder copy = new NodeFolder(temporary.resolve("copy"));
+        copy(made("one").root(), copy.root());
+        try (RunningNode stranger = start(made("other"), config(), 0)) {
+            copy.introduce(List.of(new BootstrapPeer(stranger.peerId().toHex(), "127.0.0.1", stranger.port())));
+            try (RunningNode node = start(copy, config().with(ConfigKey.LISTENING_MILLIS, 50L), 0)) {
+                assertTimeoutPreemptively(Duration.ofNanos(PATIENCE_NANOS), () -> {
+                    while (node.troubles().stream().noneMatch(line -> line.contains("no neighbour knows its chain"))) {
+                        Thread.sleep(10);
+                    }
+                });
+            }
+        }
+    }
+
+    @Test
     void aNodeWithAnotherHistoryThanItsNeighboursKnowSignsNothingAndSaysWhichCopyToKeep() throws Exception {
         NodeFolder one = made("one");
         NodeFolder other = made("other");

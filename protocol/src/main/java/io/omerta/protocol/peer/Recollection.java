@@ -42,6 +42,11 @@ public final class Recollection implements Machine {
         BLOCKS_MISSING("a neighbour has seen later blocks of this node, but nobody who is connected has them", false),
         /** The folder is a copy: had the original gone on, that would show by now or soon. */
         LISTENING("this folder was copied or restored: the node listens whether the original still runs", false),
+        /** The same, after the usual time for it. */
+        AMONG_STRANGERS(
+                "this folder was copied or restored, and no neighbour knows its chain: the node waits for one who does,"
+                        + " by default for ten minutes",
+                false),
         /** The chain is as long as others know it. */
         WHOLE("the chain is whole", true),
         /** Others know another history. */
@@ -380,8 +385,11 @@ public final class Recollection implements Machine {
         if (chain == null || waited < patience.settlingMillis() || (!isAnswered && waited < patience.answersMillis())) {
             return State.ASKING;
         }
-        if (isCopy && (waited < patience.copyMillis() || (!isKnown && waited < patience.strangersMillis()))) {
+        if (isCopy && waited < patience.copyMillis()) {
             return State.LISTENING;
+        }
+        if (isCopy && !isKnown && waited < patience.strangersMillis()) {
+            return State.AMONG_STRANGERS;
         }
         return State.WHOLE;
     }
