@@ -56,6 +56,14 @@ public record ConfigKey<T>(
     public static final ConfigKey<Long> RELAY_QUOTA = new ConfigKey<>(
             "relay.per_hour", "size", "1 GiB", "What is carried for one member in an hour.", true, Quantity::bytes);
 
+    public static final ConfigKey<Integer> NEIGHBOURS = new ConfigKey<>(
+            "gossip.neighbours",
+            "number from 1 to " + Quantity.NEIGHBOURS_MAX,
+            "64",
+            "How many neighbours the node seeks. Only they are asked for machines; fewer are more easily all an attacker's.",
+            false,
+            Quantity::neighbours);
+
     public static final ConfigKey<Long> KEEPALIVE_MILLIS = new ConfigKey<>(
             "gossip.keepalive",
             "duration",
@@ -217,6 +225,7 @@ public record ConfigKey<T>(
                 RELAY,
                 RELAY_RATE,
                 RELAY_QUOTA,
+                NEIGHBOURS,
                 KEEPALIVE_MILLIS,
                 COMPARISON_MILLIS,
                 REQUEST_MILLIS,

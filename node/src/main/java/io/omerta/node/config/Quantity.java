@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 /** Values as people write them. Each method throws {@link IllegalArgumentException} with what is allowed. */
 final class Quantity {
     private static final Pattern WITH_UNIT = Pattern.compile("([0-9]{1,12}) ?([A-Za-z]+)");
+    /** Half of a node's connections: the rest is for those who seek it. */
+    static final int NEIGHBOURS_MAX = 512;
+
     private static final int PORT_MAX = 65535;
     private static final Map<String, Long> MILLIS = units(
             "ms millisecond milliseconds", 1,
@@ -91,6 +94,13 @@ final class Quantity {
             return Integer.parseInt(text);
         }
         throw new IllegalArgumentException("a port is a number from 0 to " + PORT_MAX);
+    }
+
+    static int neighbours(String text) {
+        if (text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= NEIGHBOURS_MAX) {
+            return Integer.parseInt(text);
+        }
+        throw new IllegalArgumentException("a node seeks from 1 to " + NEIGHBOURS_MAX + " neighbours");
     }
 
     private static boolean isOff(String text) {

@@ -76,6 +76,19 @@ public record MeshSettings(
                 limits);
     }
 
+    /** The same bounds with another number of neighbours. */
+    public MeshSettings seeking(int neighbourCount) {
+        return new MeshSettings(
+                advertised,
+                neighbourCount,
+                connectionsMax,
+                halfOpenMax,
+                handshakesPerSecond,
+                handshakesPerSecondPerPrefix,
+                datagramBytesMax,
+                relay);
+    }
+
     /** The same bounds with other addresses. */
     public MeshSettings advertising(List<InetSocketAddress> addresses) {
         return new MeshSettings(

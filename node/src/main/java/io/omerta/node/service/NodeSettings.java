@@ -54,6 +54,7 @@ final class NodeSettings {
                 folder.peers(),
                 MeshSettings.DEFAULT
                         .advertising(config.get(ConfigKey.ADVERTISE))
+                        .seeking(config.get(ConfigKey.NEIGHBOURS))
                         .relaying(ofRelay(config)));
     }
 

@@ -15,6 +15,7 @@ import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.NetworkTerms;
@@ -24,6 +25,7 @@ import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -41,8 +43,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -270,6 +274,46 @@ class RunningNodeTest {
                 assertTrue(height(again) > known, height(again) + " blocks");
             }
         }
+    }
+
+    @Test
+    void aNewcomerAmongMoreMembersThanNeighboursMeetsThoseWhomItBelieves() throws Exception {
+        List<NodeFolder> folders = new ArrayList<>();
+        List<Signer> signers = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            folders.add(new NodeFolder(temporary.resolve("node" + i)));
+            signers.add(folders.get(i).create(NETWORK, null, new SecureRandom()));
+        }
+        Map<PeerId, Long> founders = signers.stream().limit(3).collect(Collectors.toMap(Signer::peerId, each -> 1L));
+        NodeConfig lonely = config().with(ConfigKey.NEIGHBOURS, 1);
+        List<RunningNode> nodes = new ArrayList<>();
+        try {
+            for (int i = 0; i < folders.size(); i++) {
+                Chain chain = Chain.begin(System.currentTimeMillis(), signers.get(i), new Sha256Hasher());
+                folders.get(i).found(chain, NetworkTerms.founded(founders));
+                if (i > 0) {
+                    RunningNode inviter = nodes.get(0);
+                    folders.get(i)
+                            .introduce(
+                                    List.of(new BootstrapPeer(inviter.peerId().toHex(), "127.0.0.1", inviter.port())));
+                }
+                nodes.add(start(folders.get(i), lonely, 0));
+            }
+            assertTimeoutPreemptively(Duration.ofNanos(PATIENCE_NANOS), () -> {
+                while (!connected(nodes.get(3)).containsAll(founders.keySet())) {
+                    Thread.sleep(50);
+                }
+            });
+        } finally {
+            nodes.forEach(RunningNode::close);
+        }
+    }
+
+    private static List<PeerId> connected(RunningNode node) {
+        return node.meshStatus().peers().stream()
+                .filter(MeshStatus.Peer::connected)
+                .map(MeshStatus.Peer::peer)
+                .toList();
     }
 
     @Test

@@ -251,6 +251,11 @@ public final class MoneyNode {
         return catchingUp.question();
     }
 
+    /** Those whom this peer believes most, and asks about what it has missed. */
+    public List<PeerId> jurors() {
+        return List.copyOf(jury().beliefMicros().keySet());
+    }
+
     Jury jury() {
         return Jury.of(identity.peerId(), belief, wakefulness.companions(), nowSeconds);
     }
