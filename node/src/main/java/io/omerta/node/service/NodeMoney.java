@@ -154,8 +154,9 @@ final class NodeMoney {
             throw new NodeRefusedException("this node signs nothing yet: " + state.meaning());
         });
         if (node.peer().book().knowsVersion1Alone(peer)) {
-            throw new NodeRefusedException(node.names().text(peer)
-                    + " runs an earlier program, which does not know this money; it has to be upgraded");
+            throw new NodeRefusedException(
+                    node.names().text(peer)
+                            + " says nothing of money: it runs an earlier program and has to be upgraded, or still listens after a restore");
         }
         Wallet wallet = look(Wallet::of);
         if (micros > wallet.spendableMicros()) {

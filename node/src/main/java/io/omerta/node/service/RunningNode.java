@@ -109,7 +109,8 @@ public final class RunningNode implements AutoCloseable {
                 }
             });
             book.onEarlierVersion(peer -> log.warn(
-                    "a peer's program knows only sessions of version 1: until it is upgraded, neither rents from the other",
+                    "a peer says nothing of money, and neither rents from the other until it does: its program knows only"
+                            + " sessions of version 1 and has to be upgraded, or it still listens after a restore",
                     "peer",
                     names.text(peer)));
             LivePeer.Ports ports = new LivePeer.Ports(journal, recorder(), office, start.clock(), new Ears());

@@ -6,6 +6,7 @@ import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Runs the money of version 2 within a peer: in its frames, its journal and its timers. */
 final class MoneyPart {
@@ -34,6 +35,9 @@ final class MoneyPart {
     /** Neighbours that have not said anything of money yet, and since when they are there. */
     private final TreeMap<PeerId, Long> silent = new TreeMap<>();
 
+    /** Those of whom the observer was told that they stay silent. They may only have been listening, after a restore. */
+    private final TreeSet<PeerId> mute = new TreeSet<>();
+
     private boolean isAnnouncing;
     private boolean isStarted;
 
@@ -49,11 +53,12 @@ final class MoneyPart {
 
     void leave(PeerId neighbour) {
         silent.remove(neighbour);
+        mute.remove(neighbour);
         node.leave(neighbour);
     }
 
     void receive(PeerId from, Parcel payload, long nowMillis) {
-        if (silent.remove(from) != null) {
+        if (silent.remove(from) != null || mute.remove(from)) {
             observer.knowsVersion1Alone(from, false);
         }
         node.receive(from, payload, nowMillis);
@@ -99,6 +104,7 @@ final class MoneyPart {
             silent.entrySet().removeIf(neighbour -> {
                 boolean isOver = peer.nowMillis() - neighbour.getValue() >= SILENCE_MILLIS;
                 if (isOver) {
+                    mute.add(neighbour.getKey());
                     observer.knowsVersion1Alone(neighbour.getKey(), true);
                 }
                 return isOver;

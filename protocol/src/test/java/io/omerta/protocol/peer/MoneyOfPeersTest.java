@@ -97,8 +97,9 @@ class MoneyOfPeersTest {
         }
     }
 
-    @Test
-    void aNeighbourThatKnowsVersionOneAloneIsNoticedUntilItIsUpgraded() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aNeighbourThatSaysNothingOfMoneyIsNoticedUntilItDoes(boolean connectsAnew) {
         PeerMesh mesh = mesh();
         MoneySetup money = mesh.money;
         int neighbour = WATCHED + 1;
@@ -109,7 +110,9 @@ class MoneyOfPeersTest {
         assertEquals(Set.of(mesh.peer(neighbour)), mesh.nodes.get(WATCHED).ofVersion1);
         mesh.money = money;
         mesh.nodes.get(neighbour).run();
-        mesh.nodes.get(WATCHED).take(new PeerCommand.NeighbourJoined(mesh.peer(neighbour)).toInput());
+        if (connectsAnew) {
+            mesh.nodes.get(WATCHED).take(new PeerCommand.NeighbourJoined(mesh.peer(neighbour)).toInput());
+        }
         mesh.runSeconds(120);
         assertEquals(Set.of(), mesh.nodes.get(WATCHED).ofVersion1);
     }
