@@ -94,6 +94,10 @@ public final class Job implements AutoCloseable {
     private String waitingFor = "";
     private long placesAt = System.nanoTime();
     private long pennilessSince;
+
+    /** What was last said of a machine that is being rented: on a slow line the first takes minutes. */
+    private volatile String step = "";
+
     private volatile boolean closed;
     private volatile boolean unwanted;
 
@@ -311,6 +315,7 @@ public final class Job implements AutoCloseable {
                 if (isOver()) {
                     throw new UncheckedIOException(new IOException("nobody wants it any more"));
                 }
+                step = name + ": " + line;
             });
         } catch (IOException | RuntimeException e) {
             synchronized (this) {
@@ -465,15 +470,20 @@ public final class Job implements AutoCloseable {
                 book.running(),
                 machines.size(),
                 renting.size(),
-                book.waiting() > renting.size() && machines.size() + renting.size() < order.machines()
-                        ? waitingFor
-                        : "",
+                whyNoMore(),
                 order.away() && handover.isOver(),
                 order.away() && handover.isAlone(),
                 fleet.spentMicros(),
                 book.ends(endsFrom),
                 linesEver,
                 lines.stream().skip(skipped).toList());
+    }
+
+    private String whyNoMore() {
+        if (machines.isEmpty() && !renting.isEmpty() && !step.isEmpty()) {
+            return step;
+        }
+        return book.waiting() > renting.size() && machines.size() + renting.size() < order.machines() ? waitingFor : "";
     }
 
     /** Ends it: its machines are given back, and what they have not finished is lost. */

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -64,6 +65,22 @@ class JobTest {
     /** Each task notes where it ran to the end, in a file that all share. */
     private String noting(String seconds) {
         return "sleep " + seconds + "; echo $OMERTA_TASK >>" + folder.resolve("ran") + "; echo of $OMERTA_TASKS:";
+    }
+
+    @Test
+    void untilTheFirstMachineIsThereAJobSaysHowFarItIs() throws Exception {
+        CompletableFuture<Boolean> seen = new CompletableFuture<>();
+        fleet.add(1, 1);
+        fleet.whileRenting = say -> {
+            say.accept("the provider has 5 of 16 MiB of the image");
+            seen.join();
+        };
+        start(2, "true", 2, Long.MAX_VALUE, false);
+
+        await(view -> view.waitingFor().endsWith(": the provider has 5 of 16 MiB of the image"));
+
+        seen.complete(true);
+        assertEquals("", await(view -> view.state() == Job.State.DONE).waitingFor());
     }
 
     @Test

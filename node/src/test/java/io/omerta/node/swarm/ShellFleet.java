@@ -50,6 +50,9 @@ final class ShellFleet implements Fleet {
     /** What happens at the last moment before a machine is given a command. */
     volatile Runnable beforeCommand = () -> {};
 
+    /** What happens before a machine is there, with who is told how far it is. */
+    volatile Consumer<Consumer<String>> whileRenting = say -> {};
+
     /** How long it takes to give a machine back. */
     volatile long releaseMillis;
 
@@ -116,7 +119,12 @@ final class ShellFleet implements Fleet {
     }
 
     @Override
-    public synchronized Machine rent(PeerId provider, Consumer<String> say) throws IOException {
+    public Machine rent(PeerId provider, Consumer<String> say) throws IOException {
+        whileRenting.accept(say);
+        return rent(provider);
+    }
+
+    private synchronized Machine rent(PeerId provider) throws IOException {
         Provider from = providers.get(provider);
         if (from == null || from.dead || from.rented == from.count) {
             throw new IOException("it has none");
