@@ -10,6 +10,11 @@ enum NodeQuestion {
     TX("List the sessions that a running node takes part in.", "session", "beginning of the id of one session"),
     CHAIN("Show the last blocks of a node's chain.", "blocks", "how many"),
     WALLET("Show what a running node has, owes and earns, and whom it trusts.", "", ""),
+    TRUST(
+            "Set for how many credits a running node trusts a member. Payments count only while it hears three that it"
+                    + " trusts; one that lies can cost it that much.",
+            "peer",
+            "PEER=AMOUNT, such as anna=20; PEER=0 trusts it no longer"),
     INVITE(
             "Make an invite to the node's network. Who has it has the network's key.",
             "address",
@@ -49,6 +54,6 @@ enum NodeQuestion {
 
     /** Whether the question makes no sense without its argument. */
     boolean needsArgument() {
-        return this == PING || this == NAME;
+        return this == PING || this == NAME || this == TRUST;
     }
 }

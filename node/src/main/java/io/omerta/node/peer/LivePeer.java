@@ -376,6 +376,11 @@ public final class LivePeer implements AutoCloseable {
         return waiting.size() < COMMANDS_MAX && waiting.add(command.toInput());
     }
 
+    /** Sets for how much a peer is believed; false if this one does not act yet, or has no room for the command. */
+    public synchronized boolean trust(PeerId other, long micros) {
+        return life.recollection() == null && tell(new PeerCommand.Trust(other, micros).toInput());
+    }
+
     private boolean tell(Input.Command input) {
         return life.host().command(input.name(), input.argument());
     }

@@ -26,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the owner of a running node can ask of it. */
@@ -53,6 +54,7 @@ final class NodeAdmin implements AdminSocket.Handler {
             case "tx" -> sessions(request.path("session").asText());
             case "chain" -> chain(count(request.path("blocks").asText("" + BLOCKS_USUAL)));
             case "wallet" -> new NodeMoney(node).wallet();
+            case "trust" -> trust(request.path("peer").asText());
             case "carry" -> FirstBalances.list(
                     node,
                     request.path("hours").asLong(),
@@ -167,7 +169,11 @@ final class NodeAdmin implements AdminSocket.Handler {
     /** The peer that is meant by its id, long or short, or by its name. */
     private PeerId peer(String text) {
         String id = text.toLowerCase(Locale.ROOT);
-        return node.members().stream()
+        if (node.peerId().toHex().equals(id)
+                || ShortPeerId.of(node.peerId()).hex().equals(id)) {
+            throw new NodeRefusedException(text + " is this node itself; name another member");
+        }
+        return Stream.concat(node.members().stream(), new NodeMoney(node).partners().stream())
                 .filter(known -> known.toHex().equals(id)
                         || ShortPeerId.of(known).hex().equals(id)
                         || (!text.isEmpty() && node.names().of(known).equals(text)))
@@ -181,6 +187,14 @@ final class NodeAdmin implements AdminSocket.Handler {
         return JSON.createObjectNode()
                 .put("peer", peer.toHex())
                 .put("round_trip_ms", Math.round(node.pingNanos(peer) / 1e4) / 100.0);
+    }
+
+    private ObjectNode trust(String text) {
+        int equals = text.indexOf('=');
+        if (equals < 0) {
+            throw new NodeRefusedException("trust is set by PEER=AMOUNT, and taken away by PEER=0");
+        }
+        return new NodeMoney(node).trust(peer(text.substring(0, equals)), text.substring(equals + 1));
     }
 
     private ObjectNode name(String text) {

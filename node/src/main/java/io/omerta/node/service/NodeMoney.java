@@ -38,6 +38,7 @@ final class NodeMoney {
     private static final String LOCKED = "MONEY_LOCK";
     private static final String PAID = "MONEY_PAID";
     private static final String CLOSED = "MONEY_CLOSED";
+    private static final String BUSY = "the node has too much to do to take a command; try again in a moment";
     private static final int LISTED_MAX = 50;
 
     private final RunningNode node;
@@ -83,7 +84,8 @@ final class NodeMoney {
         if (!wallet.isAwake()) {
             answer.put(
                     "note",
-                    "this node hears too few of those it trusts, so what others pay does not begin to count here yet");
+                    "this node hears too few of those it trusts, so what others pay does not begin to count here yet; if"
+                            + " some stay away, \"omerta node trust\" puts others in their place");
         }
         if (!node.folder().networkTerms().grantsMicros().isEmpty()
                 && terms().carried().equals(CarriedBalances.NONE)) {
@@ -108,8 +110,43 @@ final class NodeMoney {
                 .put("peer", node.names().text(peer.peer()))
                 .put("trusted_for_credits", Amount.text(peer.believedMicros()))
                 .put("at_risk_credits", Amount.text(peer.atRiskMicros()))
-                .put("why", peer.isLiar() ? "proved a liar" : "dealt with, or introduced by the network's terms"));
+                .put("connected", node.isConnected(peer.peer()))
+                .put("why", peer.isLiar() ? "proved a liar" : "dealt with, introduced by the network, or set"));
         return answer;
+    }
+
+    /** Those whom the node has dealt with or was introduced to, also if they have been away for long. */
+    List<PeerId> partners() {
+        return node.look(
+                peer -> peer.money().map(money -> money.belief().known()).orElse(List.of()));
+    }
+
+    /**
+     * Sets for how much a peer is believed.
+     *
+     * @param text of the amount
+     */
+    ObjectNode trust(PeerId peer, String text) {
+        terms();
+        long micros = amount(text);
+        if (look(money -> money.belief().isExcluded(peer))) {
+            throw new NodeRefusedException(node.names().text(peer) + " was proved a liar, and is trusted for nothing");
+        }
+        requireActing();
+        if (!node.peer().trust(peer, micros)) {
+            throw new NodeRefusedException(BUSY);
+        }
+        long now =
+                look(money -> money.belief().believedMicros(peer, money.books().nowSeconds()));
+        return JSON.createObjectNode()
+                .put("peer", node.names().text(peer))
+                .put("trusted_for_credits", Amount.text(now));
+    }
+
+    private void requireActing() {
+        node.peer().listening().ifPresent(state -> {
+            throw new NodeRefusedException("this node signs nothing yet: " + state.meaning());
+        });
     }
 
     /** What own closings say, each lock once. */
@@ -147,12 +184,10 @@ final class NodeMoney {
     ObjectNode pay(PeerId peer, String text) {
         terms();
         long micros = amount(text);
-        if (peer.equals(node.peerId())) {
-            throw new NodeRefusedException("this node cannot pay itself");
+        if (micros == 0) {
+            throw new NodeRefusedException("nothing can be paid with 0 credits");
         }
-        node.peer().listening().ifPresent(state -> {
-            throw new NodeRefusedException("this node signs nothing yet: " + state.meaning());
-        });
+        requireActing();
         if (node.peer().book().knowsVersion1Alone(peer)) {
             throw new NodeRefusedException(
                     node.names().text(peer)
@@ -174,22 +209,17 @@ final class NodeMoney {
                         "pay",
                         List.of(ByteString.of(salt), peer, new Value.Int(micros))));
         if (!taken) {
-            throw new NodeRefusedException("the node has too much to do to take a command; try again in a moment");
+            throw new NodeRefusedException(BUSY);
         }
         return payment(session.toHex());
     }
 
     private static long amount(String text) {
-        long micros;
         try {
-            micros = Amount.micros(text);
+            return Amount.micros(text);
         } catch (IllegalArgumentException e) {
             throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
         }
-        if (micros == 0) {
-            throw new NodeRefusedException("nothing can be paid with 0 credits");
-        }
-        return micros;
     }
 
     /** How far a payment is. */

@@ -342,6 +342,10 @@ public final class RunningNode implements AutoCloseable {
         return clocks.offsetNanos();
     }
 
+    boolean isConnected(PeerId other) {
+        return neighbours.areConnected(other);
+    }
+
     /** All of whom the node has heard, neighbours or not. */
     List<PeerId> members() {
         return await(mesh.members());

@@ -78,11 +78,15 @@ public final class WalletText {
             case OPEN -> isGift(deal) ? "not taken yet" : "goes on";
             case COUNTS -> "counts";
             case CONTESTED -> "contested: the same money was promised twice";
-            case CLOSED -> isAwake
-                    ? "counts from "
-                            + CLOCK.format(Instant.ofEpochSecond(deal.countsFromSeconds())
-                                    .atZone(zone))
-                    : "counts an hour after this node is awake";
+            case CLOSED -> isAwake ? awaited(deal, zone) : "counts an hour after this node is awake";
         };
+    }
+
+    private static String awaited(Wallet.Deal deal, ZoneId zone) {
+        return deal.countsFromSeconds() == 0
+                ? "its hour is over, but it was heard too late, or the money behind it does not count here"
+                : "counts from "
+                        + CLOCK.format(
+                                Instant.ofEpochSecond(deal.countsFromSeconds()).atZone(zone));
     }
 }

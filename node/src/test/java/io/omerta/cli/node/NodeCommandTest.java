@@ -190,6 +190,16 @@ class NodeCommandTest {
                         .readTree(transcript.out())
                         .path("incoming_credits")
                         .asText());
+        assertEquals(3, node("trust", newcomer, key));
+        assertTrue(transcript.err().startsWith("error: trust is set by PEER=AMOUNT"), transcript.err());
+        assertEquals(3, node("trust", newcomer, key + "=-1"));
+        assertEquals(3, node("trust", newcomer, payee + "=1"));
+        assertTrue(transcript.err().contains("is this node itself"), transcript.err());
+        assertEquals(0, node("trust", newcomer, key + "=7.5"), transcript.err());
+        assertTrue(transcript.out().contains("trusted for credits: 7.5"), transcript.out());
+        assertEquals(0, node("trust", newcomer, key + "=0"), transcript.err());
+        assertEquals(0, node("wallet", newcomer, "--json"), transcript.err());
+        assertEquals(0, new JsonMapper().readTree(transcript.out()).get("trust").size());
         node("stop", founder);
         node("stop", newcomer);
         first.join();

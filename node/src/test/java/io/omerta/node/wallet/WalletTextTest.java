@@ -1,6 +1,7 @@
 package io.omerta.node.wallet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.Wallet;
@@ -38,6 +39,14 @@ class WalletTextTest {
         assertEquals("not taken yet", WalletText.state(gift, true, ZoneOffset.UTC));
         assertEquals(
                 "+0.5", WalletText.credits(new Wallet.Deal(lock(3_600_000), true, Wallet.Step.OPEN, 0, 0), 500_000));
+    }
+
+    @Test
+    void aPaymentThatIsOverdueNamesNoTime() {
+        Wallet.Deal due = new Wallet.Deal(lock(1), true, Wallet.Step.CLOSED, 1, 3_660);
+        assertEquals("counts from 01:01", WalletText.state(due, true, ZoneOffset.UTC));
+        Wallet.Deal overdue = new Wallet.Deal(lock(1), true, Wallet.Step.CLOSED, 1, 0);
+        assertTrue(WalletText.state(overdue, true, ZoneOffset.UTC).startsWith("its hour is over, but "));
     }
 
     @Test

@@ -371,6 +371,8 @@ public final class Peer implements Machine {
             if (parts.money != null) {
                 parts.money.leave(left.peer());
             }
+        } else if (command instanceof PeerCommand.Trust trust && parts.money != null) {
+            parts.money.node().believe(trust.peer(), trust.micros());
         }
     }
 }

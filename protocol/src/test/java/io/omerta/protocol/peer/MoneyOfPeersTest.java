@@ -1,11 +1,13 @@
 package io.omerta.protocol.peer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionRefusal;
@@ -63,6 +65,34 @@ class MoneyOfPeersTest {
                 .distinct()
                 .toList();
         assertEquals(List.of("04@2 CLEAN", "05@2 DONE"), ended);
+    }
+
+    @Test
+    void aPeerWhoseCompanionIsGoneWakesOnlyWhenItsOwnerTrustsAnother() {
+        PeerMesh mesh = mesh();
+        PeerNode node = mesh.nodes.get(WATCHED);
+        List<PeerId> neighbours =
+                node.connections.stream().map(PeerCommand::peer).toList();
+        for (int other = 0; other < PeerMesh.SIZE; other++) {
+            if (!neighbours.subList(0, 2).contains(mesh.peer(other))) {
+                node.take(new PeerCommand.Trust(mesh.peer(other), 0).toInput());
+            }
+        }
+        node.take(new PeerCommand.Trust(PeerId.of(new byte[PeerId.BYTES]), 1).toInput());
+        mesh.runSeconds(900);
+        assertFalse(money(mesh, WATCHED).isAwake());
+
+        node.take(new PeerCommand.Trust(neighbours.get(2), 7).toInput());
+        mesh.runSeconds(1);
+        node.run();
+        mesh.runSeconds(180);
+
+        assertTrue(money(mesh, WATCHED).isAwake());
+        assertEquals(
+                List.of(MoneySetup.INTRODUCED_MICROS, MoneySetup.INTRODUCED_MICROS, 7L, 1L),
+                Wallet.of(money(mesh, WATCHED)).trusted().stream()
+                        .map(Wallet.Trusted::believedMicros)
+                        .toList());
     }
 
     @Test

@@ -45,7 +45,7 @@ final class PeerNode {
     final List<SessionRefusal> sessionRefusals = new ArrayList<>();
     final TreeSet<PeerId> ofVersion1 = new TreeSet<>();
     final TreeMap<Long, Long> timers = new TreeMap<>();
-    private final List<PeerCommand> connections = new ArrayList<>();
+    final List<PeerCommand> connections = new ArrayList<>();
     private long timersStarted;
 
     /** Entries that were ever appended to the journal. */

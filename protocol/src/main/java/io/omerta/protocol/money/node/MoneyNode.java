@@ -121,11 +121,14 @@ public final class MoneyNode {
         at(nowMillis);
         carrying.look();
         if (entries.isEmpty()) {
-            setup.introducedMicros().forEach((name, micros) -> {
-                belief.deal(name, micros, nowSeconds);
-                write(new MoneyEntry(Kind.BELIEVED, nowSeconds, MoneyEntry.NOTHING, micros, List.of(name)));
-            });
+            setup.introducedMicros().forEach(this::believe);
         }
+    }
+
+    /** Believes a peer for an amount, in place of what was dealt with it. */
+    public void believe(PeerId peer, long micros) {
+        belief.believe(peer, micros, nowSeconds);
+        write(new MoneyEntry(Kind.BELIEVED, nowSeconds, MoneyEntry.NOTHING, micros, List.of(peer)));
     }
 
     public void join(PeerId neighbour, long nowMillis) {

@@ -51,7 +51,7 @@ public record Wallet(
      *
      * @param isIncome whether the money comes to the peer
      * @param claimedMicros what was signed for it so far, as far as it is known here
-     * @param countsFromSeconds when the claim counts if nothing contradicts it; 0 unless the lock is closed
+     * @param countsFromSeconds when the claim counts if nothing contradicts it; 0 if the lock is not closed, or that time is past
      */
     public record Deal(MoneyLock lock, boolean isIncome, Step step, long claimedMicros, long countsFromSeconds) {
         public PeerId other() {
@@ -143,13 +143,24 @@ public record Wallet(
                     node.claimedMicros(held.lock),
                     0);
         }
-        boolean counts = books.own().counts(id) && books.own().capMicros(id) <= closing.worthMicros();
+        // A claim for all of a lock leaves its owner nothing at once, and still waits its hour.
+        boolean counts = books.own().counts(id)
+                && books.own().capMicros(id) <= closing.worthMicros()
+                && (!isIncome || books.own().paidMicros(id) >= closing.worthMicros());
         return new Deal(
                 held.lock,
                 isIncome,
                 counts ? Step.COUNTS : books.hasRival(id) ? Step.CONTESTED : Step.CLOSED,
                 closing.worthMicros(),
-                Math.max(held.heardSeconds, closing.heardSeconds()) + MoneyTerms.HOUR);
+                countsFromSeconds(node, Math.max(held.heardSeconds, closing.heardSeconds())));
+    }
+
+    /** An hour that was cut by an absence begins anew. */
+    private static long countsFromSeconds(MoneyNode node, long heardSeconds) {
+        List<long[]> awake = node.books().awakeSpans();
+        long wokeSeconds = awake.isEmpty() ? heardSeconds : awake.get(awake.size() - 1)[0];
+        long from = Math.max(heardSeconds, wokeSeconds) + MoneyTerms.HOUR;
+        return from < node.nowSeconds() ? 0 : from;
     }
 
     private static List<Trusted> trusted(Belief belief, long nowSeconds) {

@@ -453,6 +453,46 @@ class MoneyNodeTest {
     }
 
     @Test
+    void aWalletSaysThatAllOfAnOldLockCountsOnlyWhenItCanBeSpent() {
+        Struct lock = owner.lock(null, 5, AMOUNT);
+        owner.hear(lock);
+        mesh.runMinutes(70);
+        owner.hear(owner.writer().receipt(mesh.id(lock), AMOUNT));
+        mesh.runMinutes(1);
+        provider.hear(new Promises(provider.money).close(mesh.id(lock)).orElseThrow());
+        mesh.runMinutes(5);
+        assertEquals(
+                Wallet.Step.CLOSED, Wallet.of(provider.money).deals().get(0).step());
+        mesh.runMinutes(60);
+        assertEquals(
+                Wallet.Step.COUNTS, Wallet.of(provider.money).deals().get(0).step());
+        assertEquals(0, Wallet.of(provider.money).incomingMicros());
+    }
+
+    @Test
+    void aWalletBeginsTheHourOfAPaymentAnewAfterAnAbsence() {
+        provider.asks = false;
+        Struct lock = owner.lock(null, 5, AMOUNT);
+        Struct receipt = owner.writer().receipt(mesh.id(lock), AMOUNT);
+        provider.hear(lock);
+        provider.hear(receipt);
+        provider.hear(provider.writer().closing(mesh.id(lock), AMOUNT, receipt));
+        provider.isAsleep = true;
+        mesh.runMinutes(90);
+        provider.isAsleep = false;
+        mesh.runMinutes(5);
+
+        long minutes = (Wallet.of(provider.money).deals().get(0).countsFromSeconds() - mesh.nowMillis / 1_000) / 60;
+
+        mesh.runMinutes((int) minutes - 1);
+        assertEquals(
+                Wallet.Step.CLOSED, Wallet.of(provider.money).deals().get(0).step());
+        mesh.runMinutes(3);
+        assertEquals(
+                Wallet.Step.COUNTS, Wallet.of(provider.money).deals().get(0).step());
+    }
+
+    @Test
     void aWalletExpectsNoMoreThanTheAmountOfALock() {
         Struct lock = owner.lock(null, 5, AMOUNT);
         owner.hear(lock);
