@@ -263,7 +263,7 @@ public final class RentingSteps {
                 }
                 say.line(
                         wanted == Payment.Stage.LOCKED
-                                ? "still waiting for the lock, which this node's witnesses have to sign"
+                                ? "still waiting for the lock, which this node's witnesses have to sign; see \"omerta node wallet\""
                                 : "still waiting for the machine");
             }
             pause(POLL_NANOS);

@@ -12,6 +12,7 @@ import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.UnsignedLock;
 import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
@@ -87,6 +88,7 @@ final class NodeMoney {
                     "this node hears too few of those it trusts, so what others pay does not begin to count here yet; if"
                             + " some stay away, \"omerta node trust\" puts others in their place");
         }
+        look(UnsignedLock::of).ifPresent(lock -> answer.put("waiting", WalletText.waiting(lock, away(lock))));
         if (!node.folder().networkTerms().grantsMicros().isEmpty()
                 && terms().carried().equals(CarriedBalances.NONE)) {
             answer.put(
@@ -113,6 +115,13 @@ final class NodeMoney {
                 .put("connected", node.isConnected(peer.peer()))
                 .put("why", peer.isLiar() ? "proved a liar" : "dealt with, introduced by the network, or set"));
         return answer;
+    }
+
+    private List<String> away(UnsignedLock lock) {
+        return lock.witnesses().stream()
+                .filter(witness -> !node.isConnected(witness))
+                .map(node.names()::text)
+                .toList();
     }
 
     /** Those whom the node has dealt with or was introduced to, also if they have been away for long. */

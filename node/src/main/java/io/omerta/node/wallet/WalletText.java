@@ -1,12 +1,14 @@
 package io.omerta.node.wallet;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.node.UnsignedLock;
 import io.omerta.protocol.money.node.Wallet;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 
 /** Why a payment is what it is, in words. */
@@ -70,6 +72,15 @@ public final class WalletText {
         return seconds < 3_600
                 ? seconds / 60 + " min " + seconds % 60 + " s"
                 : seconds / 3_600 + " h " + seconds / 60 % 60 + " min";
+    }
+
+    /** @param away the witnesses that cannot be reached */
+    public static String waiting(UnsignedLock lock, List<String> away) {
+        return "a lock of " + Amount.text(lock.amountMicros())
+                + " credits waits for four of this node's five witnesses to sign, and nothing else is paid before it"
+                + (away.isEmpty() ? "" : "; not connected: " + String.join(", ", away))
+                + ". If they stay silent, the node signs in their place at "
+                + Instant.ofEpochSecond(lock.aloneFromSeconds());
     }
 
     /** How far it is. */

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.UnsignedLock;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -16,6 +18,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +92,22 @@ class SilentWitnessesTest {
             assertEquals(0, harness.paid(peer.index, (Hash) of(held, "lock_hash")));
         }
         harness.assertSound();
+    }
+
+    @Test
+    void anOwnerIsToldWhomItWaitsForAndUntilWhen() {
+        MoneyNode owner = harness.peers.get(CONSUMER).money;
+        assertEquals(Optional.empty(), UnsignedLock.of(owner));
+        Hash held = harness.lock(CREDIT, 1, false);
+        harness.runSeconds(MINUTE);
+
+        UnsignedLock lock = UnsignedLock.of(owner).orElseThrow();
+
+        assertEquals(((ValueList) of(held, "signers")).elements(PeerId.class), lock.witnesses());
+        harness.runSeconds(lock.aloneFromSeconds() - owner.books().nowSeconds() - 2 * MINUTE);
+        assertEquals(Optional.of(lock), UnsignedLock.of(owner));
+        harness.runSeconds(4 * MINUTE);
+        assertEquals(Optional.empty(), UnsignedLock.of(owner));
     }
 
     @Test

@@ -139,12 +139,25 @@ final class Promises {
     /** The own lock that waits for its witnesses, or null. */
     @Nullable
     SignedLock openLock() {
-        SignedLock open = begun;
-        if (open != null && (node.books().isKnown(open.lock().id()) || isLost(open.lock()))) {
+        if (begun != null && !isOpen(begun.lock())) {
             begun = null;
-            return null;
         }
-        return open;
+        return begun;
+    }
+
+    private boolean isOpen(MoneyLock own) {
+        return !node.books().isKnown(own.id()) && !isLost(own);
+    }
+
+    /** The same for somebody who looks: it changes nothing. */
+    Optional<UnsignedLock> unsigned() {
+        return Optional.ofNullable(begun)
+                .map(SignedLock::lock)
+                .filter(this::isOpen)
+                .flatMap(open -> Optional.ofNullable(open.before())
+                        .flatMap(node.books()::lock)
+                        .map(last -> new UnsignedLock(
+                                open.amountMicros(), last.witnesses(), last.aloneFromSeconds() + AHEAD_SECONDS)));
     }
 
     /**
