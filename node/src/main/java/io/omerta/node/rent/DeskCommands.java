@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The owner's commands about machines. */
 final class DeskCommands implements MachineDesk.Handler {
-    private static final String LOST = "this node has lost its session, as it does by a backup that is put back;"
-            + " what was paid is in \"omerta node wallet\"";
+    private static final String LOST = "there is no machine: its lock still waits for witnesses, or its session was"
+            + " lost with a backup that was put back; \"omerta node wallet\" shows what it has cost";
 
     private static final int PORT_MAX = 65_535;
 

@@ -3,6 +3,7 @@ package io.omerta.node.rent;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.swarm.Fleet;
+import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Price;
@@ -184,7 +185,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         return reason.equals("the account cannot spend so much")
                 ? reason + ". A machine sets the price of all its time aside, and what it does not use is free an hour"
                         + " after its end: ask for less time, or see what is free, with \"omerta node wallet\""
-                : reason;
+                : WalletText.failure(reason);
     }
 
     @Override

@@ -347,7 +347,7 @@ public final class Tenant implements AutoCloseable {
         return bills.standing(rented.session());
     }
 
-    /** Whether nothing is known of a machine's session, nor will be. */
+    /** Whether a machine is given up although its session is not known to have ended. */
     boolean isLost(Rented rented) {
         return !tenancies.containsKey(rented.session()) && standing(rented).stage() == Payment.Stage.LOCKING;
     }

@@ -12,6 +12,7 @@ import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.node.UnsignedLock;
 import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.session.SessionCommand;
@@ -83,10 +84,7 @@ final class NodeMoney {
         answer.put("fees_paid_credits", Amount.text(charges.feesMicros()));
         answer.put("risked_on_strangers_at_most", Amount.text(wallet.allowanceMicros()));
         if (!wallet.isAwake()) {
-            answer.put(
-                    "note",
-                    "this node hears too few of those it trusts, so what others pay does not begin to count here yet; if"
-                            + " some stay away, \"omerta node trust\" puts others in their place");
+            answer.put("note", WalletText.asleep(areThere(wallet)));
         }
         look(UnsignedLock::of).ifPresent(lock -> answer.put("waiting", WalletText.waiting(lock, away(lock))));
         if (!node.folder().networkTerms().grantsMicros().isEmpty()
@@ -115,6 +113,13 @@ final class NodeMoney {
                 .put("connected", node.isConnected(peer.peer()))
                 .put("why", peer.isLiar() ? "proved a liar" : "dealt with, introduced by the network, or set"));
         return answer;
+    }
+
+    private boolean areThere(Wallet wallet) {
+        List<Wallet.Trusted> trusted =
+                wallet.trusted().stream().filter(peer -> !peer.isLiar()).toList();
+        return trusted.stream().filter(peer -> node.isConnected(peer.peer())).count()
+                >= Math.min(MoneySetup.COMPANIONS, trusted.size());
     }
 
     private List<String> away(UnsignedLock lock) {
@@ -245,7 +250,7 @@ final class NodeMoney {
                     .filter(Text.class::isInstance)
                     .map(reason -> ((Text) reason).text())
                     .orElse("nothing came of it");
-            return answer.put("state", "failed").put("why", why);
+            return answer.put("state", "failed").put("why", WalletText.failure(why));
         }
         return answer.put("state", state.equals("GIVEN") ? "signed" : "signing");
     }

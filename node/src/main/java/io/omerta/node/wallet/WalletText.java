@@ -74,6 +74,22 @@ public final class WalletText {
                 : seconds / 3_600 + " h " + seconds / 60 % 60 + " min";
     }
 
+    /** @param areThere whether enough of those whom the node trusts are connected */
+    public static String asleep(boolean areThere) {
+        return areThere
+                ? "what others pay does not begin to count here yet: that takes a minute or two after those whom this"
+                        + " node trusts have connected, and a clock within a minute of theirs"
+                : "this node hears too few of those it trusts, so what others pay does not begin to count here yet; if"
+                        + " some stay away, \"omerta node trust\" puts others in their place";
+    }
+
+    /** Why a lock has failed, with where to look. */
+    public static String failure(String reason) {
+        return reason.equals("the account's last lock is still to be signed")
+                ? reason + "; \"omerta node wallet\" shows for whom it waits"
+                : reason;
+    }
+
     /** @param away the witnesses that cannot be reached */
     public static String waiting(UnsignedLock lock, List<String> away) {
         return "a lock of " + Amount.text(lock.amountMicros())
