@@ -104,6 +104,7 @@ public final class WalletText {
         return switch (deal.step()) {
             case OPEN -> isGift(deal) ? "not taken yet" : "goes on";
             case COUNTS -> "counts";
+            case LAPSED -> "never closed; what was not claimed in time goes back";
             case CONTESTED -> "contested: the same money was promised twice";
             case CLOSED -> isAwake ? awaited(deal, zone) : "counts an hour after this node is awake";
         };
@@ -111,7 +112,7 @@ public final class WalletText {
 
     private static String awaited(Wallet.Deal deal, ZoneId zone) {
         return deal.countsFromSeconds() == 0
-                ? "its hour is over, but it was heard too late, or the money behind it does not count here"
+                ? "does not count here yet: this node was not awake for its hour in time, or the money behind it does not count"
                 : "counts from "
                         + CLOCK.format(
                                 Instant.ofEpochSecond(deal.countsFromSeconds()).atZone(zone));

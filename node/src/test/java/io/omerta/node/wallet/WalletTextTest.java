@@ -46,7 +46,7 @@ class WalletTextTest {
         Wallet.Deal due = new Wallet.Deal(lock(1), true, Wallet.Step.CLOSED, 1, 3_660);
         assertEquals("counts from 01:01", WalletText.state(due, true, ZoneOffset.UTC));
         Wallet.Deal overdue = new Wallet.Deal(lock(1), true, Wallet.Step.CLOSED, 1, 0);
-        assertTrue(WalletText.state(overdue, true, ZoneOffset.UTC).startsWith("its hour is over, but "));
+        assertTrue(WalletText.state(overdue, true, ZoneOffset.UTC).startsWith("does not count here yet: "));
     }
 
     @Test

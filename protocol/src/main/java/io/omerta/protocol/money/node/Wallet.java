@@ -43,7 +43,9 @@ public record Wallet(
         CLOSED,
         COUNTS,
         /** Another lock of the same money is known. */
-        CONTESTED
+        CONTESTED,
+        /** It was not closed, and no further claim could count. */
+        LAPSED
     }
 
     /**
@@ -51,7 +53,7 @@ public record Wallet(
      *
      * @param isIncome whether the money comes to the peer
      * @param claimedMicros what was signed for it so far, as far as it is known here
-     * @param countsFromSeconds when the claim counts if nothing contradicts it; 0 if the lock is not closed, or that time is past
+     * @param countsFromSeconds when the claim counts if nothing contradicts it; 0 if the lock is not closed, or no such time is to come
      */
     public record Deal(MoneyLock lock, boolean isIncome, Step step, long claimedMicros, long countsFromSeconds) {
         public PeerId other() {
@@ -136,10 +138,11 @@ public record Wallet(
         Hash id = held.lock.id();
         Shown closing = held.claims.stream().filter(Shown::isLast).findFirst().orElse(null);
         if (closing == null) {
+            boolean isLapsed = node.nowSeconds() + MoneyTerms.HOUR > held.lock.deadlineSeconds();
             return new Deal(
                     held.lock,
                     isIncome,
-                    books.hasRival(id) ? Step.CONTESTED : Step.OPEN,
+                    books.hasRival(id) ? Step.CONTESTED : isLapsed ? Step.LAPSED : Step.OPEN,
                     node.claimedMicros(held.lock),
                     0);
         }
@@ -147,12 +150,13 @@ public record Wallet(
         boolean counts = books.own().counts(id)
                 && books.own().capMicros(id) <= closing.worthMicros()
                 && (!isIncome || books.own().paidMicros(id) >= closing.worthMicros());
+        long from = countsFromSeconds(node, Math.max(held.heardSeconds, closing.heardSeconds()));
         return new Deal(
                 held.lock,
                 isIncome,
                 counts ? Step.COUNTS : books.hasRival(id) ? Step.CONTESTED : Step.CLOSED,
                 closing.worthMicros(),
-                countsFromSeconds(node, Math.max(held.heardSeconds, closing.heardSeconds())));
+                isIncome && from > held.lock.deadlineSeconds() ? 0 : from);
     }
 
     /** An hour that was cut by an absence begins anew. */

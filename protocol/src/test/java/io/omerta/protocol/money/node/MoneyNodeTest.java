@@ -493,6 +493,26 @@ class MoneyNodeTest {
     }
 
     @Test
+    void aWalletPromisesNothingThatComesTooLate() {
+        provider.asks = false;
+        Struct lock = owner.lock(null, 5, AMOUNT);
+        Struct receipt = owner.writer().receipt(mesh.id(lock), AMOUNT);
+        owner.hear(lock);
+        mesh.runMinutes(119);
+        assertEquals(Wallet.Step.OPEN, Wallet.of(provider.money).deals().get(0).step());
+        mesh.runMinutes(3);
+        assertEquals(
+                Wallet.Step.LAPSED, Wallet.of(provider.money).deals().get(0).step());
+
+        provider.hear(receipt);
+        provider.hear(provider.writer().closing(mesh.id(lock), AMOUNT, receipt));
+
+        assertEquals(0, Wallet.of(provider.money).deals().get(0).countsFromSeconds());
+        mesh.runMinutes(70);
+        assertEquals(0, books(provider).own().paidMicros(mesh.id(lock)));
+    }
+
+    @Test
     void aWalletExpectsNoMoreThanTheAmountOfALock() {
         Struct lock = owner.lock(null, 5, AMOUNT);
         owner.hear(lock);
