@@ -79,10 +79,11 @@ final class SwarmResults {
         lines = view.path("lines_ever").asLong();
         view.path("ends").forEach(end -> ends.put(end.path("task").asInt(), end));
         String waitingFor = view.path("waiting_for").asText();
+        int machines = view.path("machines").asInt();
         int coming = view.path("machines_coming").asInt();
         progress.update(() -> ends.size() + " of " + view.path("tasks").asInt() + " tasks done, "
                 + view.path("running").asInt() + " begun on "
-                + view.path("machines").asInt() + " machines"
+                + machines + (machines == 1 ? " machine" : " machines")
                 + (coming == 0 ? "" : ", " + coming + " more on their way")
                 + (waitingFor.isEmpty() ? "" : "; " + waitingFor));
     }
