@@ -74,7 +74,7 @@ public final class WalletText {
                 : seconds / 3_600 + " h " + seconds / 60 % 60 + " min";
     }
 
-    /** @param areThere whether enough of those whom the node trusts are connected */
+    /** Why nothing begins to count, depending on whether enough of those whom the node trusts are connected. */
     public static String asleep(boolean areThere) {
         return areThere
                 ? "what others pay does not begin to count here yet: that takes a minute or two after those whom this"
@@ -90,7 +90,7 @@ public final class WalletText {
                 : reason;
     }
 
-    /** @param away the witnesses that cannot be reached */
+    /** What a lock waits for, with those of its witnesses that cannot be reached. */
     public static String waiting(UnsignedLock lock, List<String> away) {
         return "a lock of " + Amount.text(lock.amountMicros())
                 + " credits waits for four of this node's five witnesses to sign, and nothing else is paid before it"
