@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 /** Values as people write them. Each method throws {@link IllegalArgumentException} with what is allowed. */
 final class Quantity {
     private static final Pattern WITH_UNIT = Pattern.compile("([0-9]{1,12}) ?([A-Za-z]+)");
+
     /** Half of a node's connections: the rest is for those who seek it. */
     static final int NEIGHBOURS_MAX = 512;
 

@@ -9,16 +9,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** Asks the neighbours for their time. That of earlier versions stays unknown. */
 final class NeighbourClocks implements AutoCloseable {
     /** Who is new is asked at the next look. */
     private static final int LOOKS_BETWEEN_QUESTIONS = 20;
 
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -27,23 +24,15 @@ final class NeighbourClocks implements AutoCloseable {
     private final HostClock clock;
     private final Map<PeerId, Long> offsetsNanos = new ConcurrentHashMap<>();
     private final Set<PeerId> asked = ConcurrentHashMap.newKeySet();
+    private final Recurring asking;
     private int looks;
-
-    private final ScheduledExecutorService asking = new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-                Thread thread = new Thread(task, "clocks");
-                thread.setDaemon(true);
-                return thread;
-            },
-            new ThreadPoolExecutor.DiscardPolicy());
 
     NeighbourClocks(UdpMesh mesh, Neighbours neighbours, HostClock clock) {
         this.mesh = mesh;
         this.neighbours = neighbours;
         this.clock = clock;
         mesh.setClock(clock::wallNanos);
-        var unused = asking.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+        this.asking = new Recurring("clocks", BETWEEN_LOOKS, BETWEEN_LOOKS, this::look);
     }
 
     private void look() {
@@ -82,6 +71,6 @@ final class NeighbourClocks implements AutoCloseable {
 
     @Override
     public void close() {
-        asking.shutdownNow();
+        asking.close();
     }
 }

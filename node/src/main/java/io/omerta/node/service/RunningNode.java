@@ -123,7 +123,7 @@ public final class RunningNode implements AutoCloseable {
             this.mesh = peer.connect(this::openMesh);
             mesh.use(folder.networkKeys().all());
             this.clocks = opened(new NeighbourClocks(mesh, neighbours, start.clock()));
-            opened(new Company(peer, mesh, neighbours));
+            opened(Company.keep(peer, mesh, neighbours));
             new NodeMetrics(registry, this).watch(journal::bytes, office);
             serveHttp();
             opened(AdminSocket.open(folder.socket(), new NodeAdmin(this)));

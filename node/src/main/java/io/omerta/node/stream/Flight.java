@@ -143,9 +143,4 @@ public final class Flight {
             }
         }
     }
-
-    /** Bytes that were sent and are not known to have arrived. */
-    public long bytes() {
-        return bytes;
-    }
 }

@@ -187,12 +187,10 @@ final class Promises {
      */
     void completeAlone() {
         SignedLock open = openLock();
-        Hash before = open == null ? null : open.lock().before();
-        if (open == null || before == null) {
-            return;
-        }
-        MoneyLock last = node.books().lock(before).orElse(null);
-        if (last != null && last.aloneFromSeconds() + AHEAD_SECONDS <= node.nowSeconds()) {
+        if (open != null
+                && unsigned()
+                        .filter(lock -> lock.aloneFromSeconds() <= node.nowSeconds())
+                        .isPresent()) {
             node.hearAsked(writer.signed(
                     (Struct) open.struct().get(0),
                     List.of(writer.witnessed(open.lock().id()))));
