@@ -73,7 +73,7 @@ final class WishReader {
         List<PeerId> meant = tenant.offers().stream()
                 .map(Offer::provider)
                 .filter(peer -> peer.toHex().startsWith(text)
-                        || ShortPeerId.of(peer).hex().equals(text))
+                        || ShortPeerId.of(peer).hex().startsWith(text))
                 .toList();
         if (text.isEmpty() || meant.size() != 1) {
             throw new RentException(
