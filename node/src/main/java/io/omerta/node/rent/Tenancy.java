@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 final class Tenancy {
     static final int SSH = 22;
 
-    /** Longer than two probes take: one may be lost. */
+    /** An outage of 30 s, and the time between two probes. */
     static final long FRESH_NANOS = 35_000_000_000L;
 
     /** From its first answer until its SSH server greets, at most: an emulated cloud image takes minutes. */
     static final long BOOT_NANOS = 600_000_000_000L;
 
-    private static final long PROBE_SECONDS = 15;
+    private static final long PROBE_SECONDS = 5;
     private static final long FIRST_PROBES_MILLIS = 200;
 
     final Rented rented;
