@@ -15,10 +15,13 @@ final class MachineSilence {
     /** What to say of an entry of the list of rented machines, if its machine is silent. */
     static Optional<String> of(JsonNode machine) {
         String id = machine.path("id").asText();
+        String obstacle = machine.path("silent_because").asText();
         return machine.has("silent_seconds")
                 ? Optional.of("the machine " + id + " has not answered for "
                         + machine.path("silent_seconds").asLong()
-                        + " s; it is waited for some minutes, or given back by: omerta machine release " + id)
+                        + " s" + (obstacle.isEmpty() ? "" : ": " + obstacle)
+                        + "; it is waited for up to ten minutes, less after earlier outages, or given back by: omerta machine release "
+                        + id)
                 : Optional.empty();
     }
 

@@ -126,8 +126,9 @@ final class Connection {
         return new MeshStatus.Peer(
                 peer,
                 up,
-                address,
+                path.isRelayed() ? null : address,
                 relay == null ? null : relay.peer,
+                passage.usedUpRelay(now),
                 now - pulse.heardAt(),
                 outbox.roundTripNanos(),
                 outbox.queuedBytes());

@@ -30,8 +30,9 @@ public record MeshStatus(
      * A peer.
      *
      * @param connected whether it can be reached
-     * @param path where it is or was; of no meaning to people if there is a relay
+     * @param path where it is or was; null if that is a route through a relay
      * @param relay who carries what is sent to it, or null if it is reached directly
+     * @param usedUpRelay who has stopped carrying for it because a member's bytes are used up; null if that is not why it is silent
      * @param silentNanos since when nothing came from it
      * @param roundTripNanos to it and back
      * @param queuedBytes what waits for it
@@ -41,6 +42,7 @@ public record MeshStatus(
             boolean connected,
             @Nullable InetSocketAddress path,
             @Nullable PeerId relay,
+            @Nullable PeerId usedUpRelay,
             long silentNanos,
             long roundTripNanos,
             int queuedBytes) {}

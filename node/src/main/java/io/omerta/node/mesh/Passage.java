@@ -1,5 +1,6 @@
 package io.omerta.node.mesh;
 
+import io.omerta.protocol.wire.PeerId;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -30,6 +31,9 @@ final class Passage {
     /** How many ports beyond those that were seen are tried of a router that gives them in order. */
     private static final int PREDICTED = 10;
 
+    /** As long as a relay's bytes are usually given for. */
+    private static final long USED_UP_FOR = 3_600 * SECOND;
+
     private static final int TARGETS_MAX = 96;
 
     /** Pauses after each attempt; the last one counts for all further ones. */
@@ -59,12 +63,32 @@ final class Passage {
     private long endAt = Long.MAX_VALUE;
     private int guesses;
 
+    private @Nullable PeerId usedUpRelay;
+    private long usedUpAt;
+
     Passage(MeshContext context, Traversal traversal, Connection connection, long now) {
         this.context = context;
         this.traversal = traversal;
         this.connection = connection;
         this.offering = context.identity.peerId().compareTo(connection.peer) < 0;
         this.seekAt = now + SECOND;
+    }
+
+    /** A relay carries nothing more between the two for now. */
+    void usedUp(PeerId relay, long now) {
+        usedUpRelay = relay;
+        usedUpAt = now;
+    }
+
+    /** There is a route again. */
+    void opened() {
+        usedUpRelay = null;
+    }
+
+    /** The relay at which the way to the peer has ended for lack of bytes, unless there is another way by now. */
+    @Nullable
+    PeerId usedUpRelay(long now) {
+        return now - usedUpAt < USED_UP_FOR && !connection.isDirect() ? usedUpRelay : null;
     }
 
     /** Whether sockets of their own are in use to be found. */

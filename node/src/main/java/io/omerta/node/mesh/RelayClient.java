@@ -83,12 +83,24 @@ final class RelayClient {
             helper.reserving = false;
             helper.until = 0;
             helper.askAt = now + (refusal.detail() == Refusal.NOT_REACHABLE.number() ? ASK_AGAIN : REFUSED_FOR);
+        } else if (helper != null) {
+            noteIfUsedUp(from, refusal.peer(), refusal, now);
+        }
+    }
+
+    private void noteIfUsedUp(Connection relay, PeerId other, Control word, long now) {
+        Connection to = connections.get(other);
+        if (to != null && word.detail() == Refusal.QUOTA.number()) {
+            to.passage.usedUp(relay.peer, now);
         }
     }
 
     /** A relay has ended a route. It does not say at which end there was a reason, so it is asked about this one. */
     void closed(Connection from, Control closing, long now) {
-        context.routes.remove(closing.number(), from);
+        PeerId other = context.routes.remove(closing.number(), from);
+        if (other != null) {
+            noteIfUsedUp(from, other, closing, now);
+        }
         Helper helper = helpers.get(from.peer);
         if (helper != null && closing.detail() != Refusal.FULL.number()) {
             helper.renewAt = Math.min(helper.renewAt, now);
@@ -107,6 +119,7 @@ final class RelayClient {
         }
         Connection to = connections.get(other);
         if (to != null) {
+            to.passage.opened();
             to.routed(StandIn.ofRoute(route), now);
         }
     }

@@ -36,11 +36,11 @@ final class Routes {
         return true;
     }
 
-    /** Ends a route, if it is that relay's. */
-    void remove(long number, Connection relay) {
-        if (relay(number) == relay) {
-            routes.remove(number);
-        }
+    /** Ends a route, if it is that relay's; gives to whom it led then. */
+    @Nullable
+    PeerId remove(long number, Connection relay) {
+        Route route = relay(number) == relay ? routes.remove(number) : null;
+        return route == null ? null : route.peer;
     }
 
     /** Who carries what is sent on a route, or null if there is none. */

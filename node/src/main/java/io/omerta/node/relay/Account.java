@@ -13,7 +13,7 @@ final class Account {
     /** When the bytes of a renewal begin: at the end of what was renewed. */
     private long refillAt = Long.MAX_VALUE;
 
-    private long bytesLeft;
+    private long bytesUsed;
     private double credit;
     private long creditAt;
     long usedAt;
@@ -27,7 +27,7 @@ final class Account {
     void begin(RelayLimits limits, long now) {
         this.refillAt = Long.MAX_VALUE;
         this.until = now + limits.reservation().toNanos();
-        this.bytesLeft = limits.bytesPerReservation();
+        this.bytesUsed = 0;
         this.credit = limits.bytesPerSecond();
         this.creditAt = now;
         this.usedAt = now;
@@ -41,9 +41,9 @@ final class Account {
     long bytesLeft(RelayLimits limits, long now) {
         if (now >= refillAt) {
             refillAt = Long.MAX_VALUE;
-            bytesLeft = limits.bytesPerReservation();
+            bytesUsed = 0;
         }
-        return bytesLeft;
+        return Math.max(0, limits.bytesPerReservation() - bytesUsed);
     }
 
     boolean hasCredit(int bytes, long bytesPerSecond, long now) {
@@ -55,6 +55,6 @@ final class Account {
     void spend(int bytes, long now) {
         usedAt = now;
         credit -= bytes;
-        bytesLeft -= bytes;
+        bytesUsed += bytes;
     }
 }

@@ -67,7 +67,7 @@ public final class Relay {
         this.limits = limits;
     }
 
-    /** Keeps other limits from now on. What a peer may have carried in all is as it was when it reserved. */
+    /** Keeps other limits from now on. What was carried so far counts against them. */
     public void limit(RelayLimits newLimits) {
         limits = newLimits;
     }

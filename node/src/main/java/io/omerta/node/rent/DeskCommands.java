@@ -158,7 +158,8 @@ final class DeskCommands implements MachineDesk.Handler {
                     .put("credits_paid", Amount.text(standing.paidMicros()))
                     .put("problem", tenant.isLost(rented) ? LOST : standing.problem());
             if (standing.stage() == Payment.Stage.RUNNING) {
-                tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds));
+                tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds)
+                        .put("silent_because", tenant.obstacle(rented.provider())));
             }
             ObjectNode forwards = machine.putObject("forwarded_ports");
             tenant.forwards(rented)

@@ -19,6 +19,11 @@ final class ImageWatch {
         /** How far the reservation is; nothing if no answer comes in time. */
         Optional<Note> state();
 
+        /** That it does not answer, for people. */
+        default String silence() {
+            return Tenant.SILENT;
+        }
+
         long nanos();
 
         void sleep(long nanos);
@@ -51,7 +56,7 @@ final class ImageWatch {
             long now = port.nanos();
             if (state == null) {
                 if (now - heardAt > Math.min(heardAt - began, PartFetch.SILENCE_NANOS_MAX)) {
-                    throw new RentException(Tenant.SILENT);
+                    throw new RentException(port.silence());
                 }
             } else if (isDone(state)) {
                 return;
@@ -82,7 +87,7 @@ final class ImageWatch {
 
     private String progress(@Nullable Note state) {
         return state == null
-                ? Tenant.SILENT + "; still waiting, since it has a part of the image"
+                ? port.silence() + "; still waiting, since it has a part of the image"
                 : "the provider has " + (state.number("fetched") >> 20) + " of " + (imageBytes >> 20)
                         + " MiB of the image";
     }

@@ -142,6 +142,11 @@ public final class Office implements ComputePort, AutoCloseable {
                 : open.request(peer, question, patience);
     }
 
+    private String obstacle(PeerId peer) {
+        UdpMesh open = mesh;
+        return open == null ? "" : Obstacles.of(open, peer);
+    }
+
     /** Hears what a link tells another listener, and turns away locks that would not be served. */
     public LinkListener before(LinkListener next) {
         return new Doorman(next, this::refusesLock, this::refusesAmount, setup.log()) {
@@ -196,6 +201,7 @@ public final class Office implements ComputePort, AutoCloseable {
                         Payments.of(peer, setup.connected()),
                         this::ask,
                         setup.neighbours(),
+                        this::obstacle,
                         tunnels,
                         setup.names()),
                 images,

@@ -173,6 +173,11 @@ public final class RentingSteps {
             }
 
             @Override
+            public String silence() {
+                return tenant.silence(provider);
+            }
+
+            @Override
             public long nanos() {
                 return System.nanoTime();
             }

@@ -32,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,12 +40,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The machines that this node has rented. For use by several threads. */
 public final class Tenant implements AutoCloseable {
-    /** What the tenant rests on. */
+    /**
+     * What the tenant rests on.
+     *
+     * @param obstacle why a peer cannot be reached, for people; empty if that is not known
+     */
     public record Ports(
             PeerId self,
             Payment payment,
             Asking asking,
             Supplier<List<PeerId>> neighbours,
+            Function<PeerId, String> obstacle,
             Tunnels tunnels,
             Names names) {}
 
@@ -412,10 +418,21 @@ public final class Tenant implements AutoCloseable {
 
     /** Asks a provider, and gives an answer that is none of its refusals. */
     Note ask(PeerId provider, Note question) {
-        return answer(provider, question).orElseThrow(() -> new RentException(SILENT));
+        return answer(provider, question).orElseThrow(() -> new RentException(silence(provider)));
     }
 
-    /** The same, or nothing if it does not answer in time. */
+    /** Why a provider cannot be reached; empty if that is not known. */
+    String obstacle(PeerId provider) {
+        return ports.obstacle().apply(provider);
+    }
+
+    /** That a provider does not answer, and why if that is known. */
+    String silence(PeerId provider) {
+        String obstacle = obstacle(provider);
+        return obstacle.isEmpty() ? SILENT : SILENT + ": " + obstacle;
+    }
+
+    /** What {@link #ask} gives, or nothing if it does not answer in time. */
     Optional<Note> answer(PeerId provider, Note question) {
         Note answer;
         try {

@@ -107,24 +107,26 @@ final class NodeAdmin implements AdminSocket.Handler {
         ObjectNode answer = JSON.createObjectNode();
         ArrayNode peers = answer.putArray("peers");
         for (MeshStatus.Peer peer : node.meshStatus().peers()) {
-            InetSocketAddress path = peer.relay() == null ? peer.path() : null;
             peers.addObject()
                     .put("short_id", ShortPeerId.of(peer.peer()).hex())
                     .put("name", node.names().of(peer.peer()))
                     .put("peer", peer.peer().toHex())
                     .put("connected", peer.connected())
-                    .put("address", text(path))
-                    .put(
-                            "relay",
-                            peer.relay() == null
-                                    ? ""
-                                    : ShortPeerId.of(peer.relay()).hex())
+                    .put("address", text(peer.path()))
+                    .put("relay", relayOf(peer))
                     .put("round_trip_ms", Math.round(peer.roundTripNanos() / 1e4) / 100.0)
                     .put("silent_s", peer.silentNanos() / 1_000_000_000)
                     .put("queued_bytes", peer.queuedBytes())
                     .put("sessions", node.peer().book().knowsVersion1Alone(peer.peer()) ? "version 1 only" : "");
         }
         return answer;
+    }
+
+    private static String relayOf(MeshStatus.Peer peer) {
+        if (peer.relay() != null) {
+            return ShortPeerId.of(peer.relay()).hex();
+        }
+        return peer.usedUpRelay() == null ? "" : "used up: " + ShortPeerId.of(peer.usedUpRelay());
     }
 
     private static String text(@Nullable InetSocketAddress address) {

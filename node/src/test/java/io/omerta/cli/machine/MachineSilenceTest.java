@@ -29,6 +29,11 @@ class MachineSilenceTest {
     }
 
     @Test
+    void itsCauseIsSaidIfItIsKnown() throws IOException {
+        assertTrue(news(SILENT + ", \"silent_because\": \"no relay\"").contains("for 40 s: no relay; it is waited"));
+    }
+
+    @Test
     void aMachineThatHasEndedIsNotBack() throws IOException {
         news(SILENT);
         assertEquals("", news("\"state\": \"settling\""));

@@ -3,6 +3,7 @@ package io.omerta.node.mesh;
 import static io.omerta.node.mesh.SimulatedNetwork.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.mesh.SimulatedNetwork.Kind;
@@ -99,6 +100,33 @@ class ChangingRelaysTest {
         network.runFor(MINUTE);
 
         assertEquals(60, node.received.size());
+    }
+
+    @Test
+    void bothEndsKnowWhenTheOnlyRelayIsUsedUpAndMeetAgainWhenItsOperatorAllowsMore() {
+        relays(3, NO_RELAY);
+        SimulatedNode relay = relays.get(0);
+        relay.core.relay(new RelayLimits(true, 128, 64, 1 << 20, 200_000, Duration.ofHours(1)));
+        SimulatedNode node = hidden(1);
+        SimulatedNode other = behind(2, Kind.SYMMETRIC, SHY).knows(relay);
+        network.runFor(5 * SECOND);
+        other.send(node, new byte[300_000]);
+        network.runFor(2 * MINUTE);
+        assertEquals(relay.id(), seen(other, node).usedUpRelay());
+        assertEquals(relay.id(), seen(node, other).usedUpRelay());
+        assertNull(seen(other, node).path(), "a route is no address");
+
+        relay.core.relay(RelayLimits.DEFAULT);
+
+        network.runUntil(() -> other.reaches(node), 3 * MINUTE);
+        assertNull(seen(other, node).usedUpRelay());
+    }
+
+    private static MeshStatus.Peer seen(SimulatedNode by, SimulatedNode peer) {
+        return by.core.status().peers().stream()
+                .filter(each -> each.peer().equals(peer.id()))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

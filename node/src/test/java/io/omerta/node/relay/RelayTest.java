@@ -118,6 +118,20 @@ class RelayTest {
     }
 
     @Test
+    void moreBytesHelpAtOnce() {
+        Relay.Route route = join();
+        for (int i = 0; i < 3; i++) {
+            assertTrue(relay.admits(route, 1000, i * SECOND));
+        }
+        assertEquals(0, relay.status(9 * SECOND).clients().get(0).bytesLeft());
+
+        relay.limit(new RelayLimits(true, 3, 1, 1000, 5000, Duration.ofMinutes(10)));
+
+        assertNull(relay.refusal(ANN, BEN, 9 * SECOND));
+        assertEquals(2000, relay.status(9 * SECOND).clients().get(0).bytesLeft());
+    }
+
+    @Test
     void aRouteOutlivesAReservationThatBothHaveRenewed() {
         Relay.Route route = join();
         relay.reserve(ANN, 590 * SECOND);

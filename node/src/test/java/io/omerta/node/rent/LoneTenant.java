@@ -19,6 +19,7 @@ final class LoneTenant {
                         payment,
                         (peer, question, patience) -> new CompletableFuture<>(),
                         List::of,
+                        peer -> "",
                         tunnels,
                         name -> List.of()),
                 new ImageStore(folder.resolve("images")),

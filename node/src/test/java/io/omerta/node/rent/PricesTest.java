@@ -66,6 +66,7 @@ class PricesTest {
                         (peer, question, patience) -> CompletableFuture.completedFuture(
                                 answer(peer, Note.read(question)).encode()),
                         () -> List.copyOf(offers.keySet()),
+                        peer -> "",
                         tunnels,
                         name -> List.of()),
                 images,
@@ -180,6 +181,18 @@ class PricesTest {
         assertEquals(
                 cheapest,
                 letdowns.last(tenant.offers(), MINUTES.toNanos(15)).get(0).provider());
+    }
+
+    @Test
+    void aProviderIsMeantByTheBeginningOfTheIdThatOffersShow() throws IOException {
+        offers(1, 1_000_000, 1);
+        PeerId meant = offers(2, 1_000_000, 1);
+        String request = "{\"from\": [\"" + ShortPeerId.of(meant).hex().substring(0, 6)
+                + "\"], \"image\": \"small\", \"seconds\": 60, \"cpus\": 1, \"memory_bytes\": 268435456}";
+
+        assertEquals(
+                List.of(meant),
+                new WishReader(tenant).read(MachineDesk.JSON.readTree(request)).from());
     }
 
     @Test

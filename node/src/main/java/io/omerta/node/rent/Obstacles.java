@@ -1,0 +1,33 @@
+package io.omerta.node.rent;
+
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.mesh.MeshStatus;
+import io.omerta.node.udp.UdpMesh;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/** Why a peer cannot be reached, as far as the mesh knows it, in words. */
+final class Obstacles {
+    private Obstacles() {}
+
+    /** An empty text if nothing is known. Not to be called on the mesh's thread. */
+    static String of(UdpMesh mesh, PeerId peer) {
+        return mesh
+                .status()
+                .thenApply(MeshStatus::peers)
+                .orTimeout(1, TimeUnit.SECONDS)
+                .exceptionally(busy -> List.of())
+                .join()
+                .stream()
+                .filter(each -> each.peer().equals(peer))
+                .map(MeshStatus.Peer::usedUpRelay)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(
+                        relay -> "the relay " + ShortPeerId.of(relay)
+                                + " has carried all that it does for a member in an hour (its operator can raise relay.per_hour)")
+                .orElse("");
+    }
+}
