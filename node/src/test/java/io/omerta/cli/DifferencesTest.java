@@ -87,7 +87,10 @@ class DifferencesTest {
         rows.put("parameters other than in the files", changed(ofSimulator) + " | " + changed(ofNode) + " | 0");
         rows.put(
                 "believed neighbours without whom a peer is not awake",
-                MoneySetup.COMPANIONS + " | " + MoneySetup.COMPANIONS + ", or all it believes |");
+                MoneySetup.COMPANIONS + " | " + MoneySetup.COMPANIONS + ", or all it believes, or all its anchors |");
+        rows.put(
+                "a witness has been listened to for; in a devnet 0 s",
+                "0 s | " + seconds(config.get(ConfigKey.PROVEN_MILLIS)) + " |");
         String greeting = seconds(MoneyNode.TICK_MILLIS);
         rows.put("time between two greetings about money", greeting + " | " + greeting + " |");
         rows.put(

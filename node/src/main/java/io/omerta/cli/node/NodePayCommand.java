@@ -85,7 +85,7 @@ final class NodePayCommand implements Callable<Integer> {
             terminal.out()
                     .println("signed: " + peer
                             + " has not taken the money yet, as one that is away or has just joined cannot. This node offers"
-                            + " it every ten minutes while it runs; after a day it comes back");
+                            + " it every ten minutes while it runs; untaken, it is free again after 27 hours");
         }
         return (isSigning ? CliExit.INCONCLUSIVE : CliExit.HELD).code();
     }

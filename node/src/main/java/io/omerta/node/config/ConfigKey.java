@@ -94,7 +94,15 @@ public record ConfigKey<T>(
             "2 s",
             "How long a start at least listens to what neighbours know of this node, before it signs anything.",
             false,
-            text -> text.equals("0") ? 0 : Quantity.millis(text));
+            Quantity::millisOrZero);
+
+    public static final ConfigKey<Long> PROVEN_MILLIS = new ConfigKey<>(
+            "witnesses.known_for",
+            "duration, or 0",
+            "24 h",
+            "How long the node has listened to a member, since its start, before that one may be its witness. Absent witnesses hold up payments.",
+            false,
+            Quantity::millisOrZero);
 
     public static final ConfigKey<Long> JOURNAL_BYTES = new ConfigKey<>(
             "journal.compact_above",
@@ -230,6 +238,7 @@ public record ConfigKey<T>(
                 COMPARISON_MILLIS,
                 REQUEST_MILLIS,
                 LISTENING_MILLIS,
+                PROVEN_MILLIS,
                 JOURNAL_BYTES,
                 RECORDING,
                 RECORDING_BYTES,

@@ -119,6 +119,10 @@ final class Quantity {
         return inUnits(text, MILLIS, "a duration is written like \"15 s\", in ms, s, min, h or d");
     }
 
+    static long millisOrZero(String text) {
+        return text.equals("0") ? 0 : millis(text);
+    }
+
     static long bytes(String text) {
         return inUnits(text, BYTES, "a size is written like \"64 MiB\", in B, KiB, MiB or GiB");
     }

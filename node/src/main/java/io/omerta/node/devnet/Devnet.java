@@ -52,6 +52,7 @@ public final class Devnet implements AutoCloseable {
             admin: {http: off}
             log: {level: warn}
             start: {listen: 0}
+            witnesses: {known_for: 0}
             """;
 
     /** So that nobody who watches waits for gossip. */

@@ -56,6 +56,7 @@ public final class LivePeer implements AutoCloseable {
      * @param chain with which it began; the rest of its chain is in its journal
      * @param believedMicros whom it believes when it first has money of version 2, and for how much
      * @param rateMicros what an hour of its machines costs
+     * @param provenMillis for how long it must have listened to a neighbour before that one becomes its witness
      */
     public record Self(
             NodeIdentity identity,
@@ -63,7 +64,8 @@ public final class LivePeer implements AutoCloseable {
             NetworkTerms terms,
             PeerLimits limits,
             SortedMap<PeerId, Long> believedMicros,
-            long rateMicros) {
+            long rateMicros,
+            long provenMillis) {
         public Self {
             believedMicros = Collections.unmodifiableSortedMap(new TreeMap<>(believedMicros));
         }
@@ -131,12 +133,13 @@ public final class LivePeer implements AutoCloseable {
                     ? ofVersion1
                     : ofVersion1.with(new MoneySetup(
                             metered.money(),
-                            new TreeMap<>(),
+                            believedMicros,
                             MoneySetup.COMPANIONS,
                             rateMicros,
                             true,
                             0,
-                            metered.carried()));
+                            metered.carried(),
+                            provenMillis / 1_000));
         }
     }
 

@@ -111,15 +111,21 @@ final class NodeMoney {
                 .put("trusted_for_credits", Amount.text(peer.believedMicros()))
                 .put("at_risk_credits", Amount.text(peer.atRiskMicros()))
                 .put("connected", node.isConnected(peer.peer()))
-                .put("why", peer.isLiar() ? "proved a liar" : "dealt with, introduced by the network, or set"));
+                .put("why", WalletText.why(peer)));
         return answer;
     }
 
     private boolean areThere(Wallet wallet) {
         List<Wallet.Trusted> trusted =
                 wallet.trusted().stream().filter(peer -> !peer.isLiar()).toList();
-        return trusted.stream().filter(peer -> node.isConnected(peer.peer())).count()
-                >= Math.min(MoneySetup.COMPANIONS, trusted.size());
+        List<PeerId> anchors = trusted.stream()
+                .filter(Wallet.Trusted::isAnchor)
+                .map(Wallet.Trusted::peer)
+                .toList();
+        long connected =
+                trusted.stream().filter(peer -> node.isConnected(peer.peer())).count();
+        return connected >= Math.min(MoneySetup.COMPANIONS, trusted.size())
+                || (!anchors.isEmpty() && anchors.stream().allMatch(node::isConnected));
     }
 
     private List<String> away(UnsignedLock lock) {

@@ -221,7 +221,8 @@ public final class RunningNode implements AutoCloseable {
                 terms,
                 NodeSettings.ofPeer(config, terms.metered() != null),
                 Introductions.of(identity.peerId(), terms, folder.introduced()),
-                config.get(ConfigKey.MACHINES_PRICE));
+                config.get(ConfigKey.MACHINES_PRICE),
+                config.get(ConfigKey.PROVEN_MILLIS));
     }
 
     private <T extends AutoCloseable> T opened(T part) {

@@ -79,8 +79,16 @@ public final class WalletText {
         return areThere
                 ? "what others pay does not begin to count here yet: that takes a minute or two after those whom this"
                         + " node trusts have connected, and a clock within a minute of theirs"
-                : "this node hears too few of those it trusts, so what others pay does not begin to count here yet; if"
-                        + " some stay away, \"omerta node trust\" puts others in their place";
+                : "this node hears too few of those it trusts, so what others pay does not begin to count here yet: it"
+                        + " takes three, or all its anchors; if some stay away, \"omerta node trust\" puts others in their place";
+    }
+
+    /** Why a peer is trusted, or is not. */
+    public static String why(Wallet.Trusted peer) {
+        if (peer.isLiar()) {
+            return "proved a liar";
+        }
+        return peer.isAnchor() ? "anchor: introduced by the network, or set" : "dealt with";
     }
 
     /** Why a lock has failed, with where to look. */

@@ -190,6 +190,7 @@ class NodeCommandTest {
                         .readTree(transcript.out())
                         .path("incoming_credits")
                         .asText());
+        assertTrue(transcript.out().contains("\"anchor: "), transcript.out());
         assertEquals(3, node("trust", newcomer, key));
         assertTrue(transcript.err().startsWith("error: trust is set by PEER=AMOUNT"), transcript.err());
         assertEquals(3, node("trust", newcomer, key + "=-1"));

@@ -118,7 +118,8 @@ public final class SessionLoad {
                     founding.terms(),
                     limits(),
                     believed,
-                    RATE_MICROS);
+                    RATE_MICROS,
+                    0);
             start(Files.createDirectory(folder.resolve(Devnet.name(node))), identities.get(node), self);
         }
         for (UdpMesh mesh : meshes) {

@@ -73,7 +73,8 @@ public final class TestNetwork implements AutoCloseable {
                     founding.terms(),
                     FirstParameters.ofPeers(),
                     believed,
-                    2_000_000));
+                    2_000_000,
+                    0));
             open.add(new ArrayList<>());
         }
     }
@@ -81,7 +82,7 @@ public final class TestNetwork implements AutoCloseable {
     /** Other terms hold for all nodes that are started from now on. */
     void agreeOn(NetworkTerms terms) {
         selves.replaceAll(self -> new LivePeer.Self(
-                self.identity(), self.chain(), terms, self.limits(), self.believedMicros(), self.rateMicros()));
+                self.identity(), self.chain(), terms, self.limits(), self.believedMicros(), self.rateMicros(), 0));
     }
 
     private static NodeIdentity identity(Signer signer) {

@@ -2,6 +2,7 @@ package io.omerta.protocol.money;
 
 import io.omerta.protocol.wire.PeerId;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -12,8 +13,9 @@ import java.util.function.Predicate;
  * @param beliefMicros in each of them
  * @param companions how many must have answered: as many as it takes to be awake
  * @param isWeighed false without {@link MoneyRule#WEIGHT}: then any one yes decides
+ * @param anchors those whose common yes needs no further answers; mostly none
  */
-public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWeighed) {
+public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWeighed, List<PeerId> anchors) {
 
     private static final int MEMBERS_MAX = 20;
 
@@ -22,6 +24,11 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWei
 
     /** In those parts nobody weighs more than this or the median: one great partner that is gone must not block all findings. */
     private static final long SEAT_MICROS = 20_000_000;
+
+    /** One without anchors. */
+    public Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWeighed) {
+        this(beliefMicros, companions, isWeighed, List.of());
+    }
 
     /** Those whom a peer believes most. */
     public static Jury of(PeerId self, Belief belief, int companions, long nowSeconds) {
@@ -34,9 +41,14 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWei
         return new Jury(members, companions, belief.terms().has(MoneyRule.WEIGHT));
     }
 
+    /** The same members, of whom some are anchors. */
+    public Jury anchoredBy(List<PeerId> peers) {
+        return new Jury(beliefMicros, companions, isWeighed, List.copyOf(peers));
+    }
+
     /**
      * Whether those who say yes are believed for more than those who say no, and are a fifth of the whole jury. One voice
-     * alone decides only where a peer has one companion.
+     * alone decides only where a peer has one companion, or one anchor.
      *
      * @param isNo of an answer that is no yes; one that is neither abstains
      */
@@ -54,6 +66,7 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWei
         long no = 0;
         int answered = 0;
         int voices = 0;
+        int anchorVoices = 0;
         for (Map.Entry<PeerId, Long> member : beliefMicros.entrySet()) {
             all += Math.min(seat, member.getValue());
             T answer = answers.get(member.getKey());
@@ -62,6 +75,7 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWei
                 if (isYes.test(answer)) {
                     yes += member.getValue();
                     voices++;
+                    anchorVoices += anchors.contains(member.getKey()) ? 1 : 0;
                     seated += Math.min(seat, member.getValue());
                 } else if (isNo.test(answer)) {
                     no += member.getValue();
@@ -71,6 +85,8 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWei
         if (!isWeighed) {
             return voices > 0;
         }
-        return answered >= companions && voices >= Math.min(2, companions) && yes > no && PARTS * seated >= all;
+        boolean areEnough = (answered >= companions && voices >= Math.min(2, companions))
+                || (anchorVoices > 0 && anchorVoices == anchors.size());
+        return areEnough && yes > no && PARTS * seated >= all;
     }
 }

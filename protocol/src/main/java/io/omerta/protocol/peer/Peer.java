@@ -372,7 +372,7 @@ public final class Peer implements Machine {
                 parts.money.leave(left.peer());
             }
         } else if (command instanceof PeerCommand.Trust trust && parts.money != null) {
-            parts.money.node().believe(trust.peer(), trust.micros());
+            parts.money.node().trust(trust.peer(), trust.micros());
         }
     }
 }

@@ -1,15 +1,22 @@
 package io.omerta.protocol.money;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class JuryTest {
+    private static PeerId peer(int number) {
+        return PeerId.of(Hash.ofWords(0, 0, 0, number).toByteArray());
+    }
 
     @ParameterizedTest(name = "{3}")
     @CsvSource({
@@ -27,12 +34,24 @@ class JuryTest {
         Map<PeerId, Long> belief = new LinkedHashMap<>();
         Map<PeerId, Character> answers = new LinkedHashMap<>();
         for (int i = 0; i < votes.length(); i++) {
-            PeerId member = PeerId.of(Hash.ofWords(0, 0, 0, i).toByteArray());
+            PeerId member = peer(i);
             belief.put(member, 1_000_000 * (i == 0 ? firstCredits : 20));
             if (votes.charAt(i) != '-') {
                 answers.put(member, votes.charAt(i));
             }
         }
         assertEquals(isFound, new Jury(belief, 3, true).finds(answers, vote -> vote == 'y', vote -> vote == 'n'), why);
+    }
+
+    @Test
+    void theYesOfAllAnchorsNeedsNoFurtherAnswersButMustOutweighTheOthers() {
+        Map<PeerId, Long> belief = Map.of(peer(1), 20L, peer(2), 20L, peer(3), 50L);
+        Jury one = new Jury(belief, 3, true).anchoredBy(List.of(peer(1)));
+        Jury two = one.anchoredBy(List.of(peer(1), peer(2)));
+
+        assertTrue(one.finds(Map.of(peer(1), true), yes -> yes, any -> true));
+        assertFalse(one.finds(Map.of(peer(3), true), yes -> yes, any -> true));
+        assertFalse(one.finds(Map.of(peer(1), true, peer(3), false), yes -> yes, any -> true));
+        assertFalse(two.finds(Map.of(peer(1), true), yes -> yes, any -> true));
     }
 }

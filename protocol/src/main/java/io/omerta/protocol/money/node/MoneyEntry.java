@@ -72,7 +72,9 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         /** The lock of this hash was not covered when the checkpoint was made: 1 after one hour, 2 after two, or their sum. */
         UNCOVERED,
         /** Ends a checkpoint with such locks; the books were settled up to then. */
-        RESUMED
+        RESUMED,
+        /** The owner has named a peer as one to believe: 1; or has taken that back: 0. */
+        NAMED
     }
 
     static final ByteString NOTHING = ByteString.of(new byte[0]);

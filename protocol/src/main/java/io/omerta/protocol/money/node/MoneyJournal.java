@@ -65,6 +65,7 @@ final class MoneyJournal {
                 }
             }
             case RESUMED -> node.books().resume(entry.seconds());
+            case NAMED -> node.anchors().restore(entry);
             case BOUND -> lockSessions.restore(entry);
             case ASLEEP, AWAKE, ALIVE -> wakefulness.restore(entry);
             default -> node.dealings().restore(entry);
@@ -97,6 +98,7 @@ final class MoneyJournal {
         entries.sort(Comparator.comparingLong(MoneyEntry::seconds));
         entries.addAll(promises.checkpoint());
         entries.addAll(node.dealings().checkpoint());
+        entries.addAll(node.anchors().checkpoint());
         entries.addAll(node.catchingUp().checkpoint());
         entries.addAll(carrying.checkpoint());
         entries.addAll(lockSessions.checkpoint());

@@ -55,7 +55,8 @@ public final class MoneyNode {
     private final Carrying carrying = new Carrying(this);
     private final Corrections corrections = new Corrections(this);
     private final LockSessions lockSessions = new LockSessions(this);
-    private final Presence presence = new Presence();
+    private final Presence presence;
+    private final Anchors anchors = new Anchors(this);
     private final Exchange exchange;
     private final Wakefulness wakefulness;
     private final MoneyJournal journal;
@@ -71,6 +72,7 @@ public final class MoneyNode {
         this.identity = identity;
         this.setup = setup;
         this.observer = observer;
+        this.presence = new Presence(setup.provenSeconds());
         this.books = new Books(setup.terms());
         this.belief = new Belief(setup.terms(), setup.rateMicros());
         this.reader = new StatementReader(identity.hasher(), identity.verifier());
@@ -125,8 +127,13 @@ public final class MoneyNode {
         }
     }
 
-    /** Believes a peer for an amount, in place of what was dealt with it. */
-    public void believe(PeerId peer, long micros) {
+    /** The owner believes a peer for an amount, in place of what was dealt with it. */
+    public void trust(PeerId peer, long micros) {
+        believe(peer, micros);
+        anchors.name(peer, micros);
+    }
+
+    private void believe(PeerId peer, long micros) {
         belief.believe(peer, micros, nowSeconds);
         write(new MoneyEntry(Kind.BELIEVED, nowSeconds, MoneyEntry.NOTHING, micros, List.of(peer)));
     }
@@ -260,7 +267,8 @@ public final class MoneyNode {
     }
 
     Jury jury() {
-        return Jury.of(identity.peerId(), belief, wakefulness.companions(), nowSeconds);
+        return Jury.of(identity.peerId(), belief, wakefulness.companions(), nowSeconds)
+                .anchoredBy(anchors.all());
     }
 
     /**
@@ -366,6 +374,10 @@ public final class MoneyNode {
 
     Evidence evidence() {
         return evidence;
+    }
+
+    Anchors anchors() {
+        return anchors;
     }
 
     Presence presence() {

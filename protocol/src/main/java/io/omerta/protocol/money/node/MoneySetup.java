@@ -14,9 +14,11 @@ import java.util.TreeMap;
  * @param introducedMicros whom this peer believes from the start, and for how much: who invited it, and whom that one named
  * @param companions of how many believed neighbours it must hear to be awake
  * @param rateMicros price of an hour that it offers
- * @param isSmall whether the network may still be so small that a peer believes fewer than its companions: then these are enough
+ * @param isSmall whether the network may still be so small that a peer believes fewer than its companions: then these are enough,
+ *     and so are its {@link Anchors}
  * @param fromMillis from when on no lock of version 1 begins at this peer
  * @param carried what sessions of version 1 have changed of the grants
+ * @param provenSeconds for how long it must have listened to a neighbour before that one becomes its witness
  */
 public record MoneySetup(
         MoneyTerms terms,
@@ -25,7 +27,8 @@ public record MoneySetup(
         long rateMicros,
         boolean isSmall,
         long fromMillis,
-        CarriedBalances carried) {
+        CarriedBalances carried,
+        long provenSeconds) {
     /** As many as it takes so that one liar among them does not decide what this peer hears. */
     public static final int COMPANIONS = 3;
 
@@ -46,6 +49,18 @@ public record MoneySetup(
             boolean isSmall,
             long fromMillis) {
         this(terms, introducedMicros, companions, rateMicros, isSmall, fromMillis, CarriedBalances.NONE);
+    }
+
+    /** Of a peer to which any neighbour that is there will do as a witness. */
+    public MoneySetup(
+            MoneyTerms terms,
+            SortedMap<PeerId, Long> introducedMicros,
+            int companions,
+            long rateMicros,
+            boolean isSmall,
+            long fromMillis,
+            CarriedBalances carried) {
+        this(terms, introducedMicros, companions, rateMicros, isSmall, fromMillis, carried, 0);
     }
 
     public MoneySetup {

@@ -71,6 +71,13 @@ final class Presence {
     /** For how long this peer has heard anybody: a clock that stands still while it sleeps or is cut off. */
     private long listenedSeconds;
 
+    private final long provenSeconds;
+
+    /** @param provenSeconds for how long a witness must be known: over a morning, every laptop is always there */
+    Presence(long provenSeconds) {
+        this.provenSeconds = provenSeconds;
+    }
+
     /** A neighbour has said something. */
     void heard(PeerId from, long itsSeconds, long nowSeconds) {
         listenedSeconds = listenedSeconds(nowSeconds);
@@ -148,6 +155,17 @@ final class Presence {
         return contact != null && nowSeconds - contact.lastSeconds <= SILENCE_SECONDS;
     }
 
+    /**
+     * Whether anybody has said something of late, or the last one to go was alone by then. When this peer's own line fails, all fall
+     * silent at once.
+     */
+    boolean hearsWhoeverThereIs(long nowSeconds) {
+        long withTheLast = contacts.values().stream()
+                .filter(contact -> heardSeconds - contact.lastSeconds <= SILENCE_SECONDS)
+                .count();
+        return withTheLast == 1 || (withTheLast > 1 && nowSeconds - heardSeconds <= SILENCE_SECONDS);
+    }
+
     /** Whether a peer has not missed its last health check, or that is over. */
     private boolean answers(PeerId peer, long nowSeconds) {
         Misses missed = misses.get(peer);
@@ -165,6 +183,11 @@ final class Presence {
         }
         long listened = listenedSeconds(nowSeconds);
         return contact.silentSeconds(listened) * MOSTLY <= listened - contact.firstListenedSeconds;
+    }
+
+    private long knownSeconds(PeerId peer, long nowSeconds) {
+        Contact contact = contacts.get(peer);
+        return contact == null ? 0 : Math.max(0, listenedSeconds(nowSeconds) - contact.firstListenedSeconds);
     }
 
     /** Those who were there for at least 99 % of the time since this peer knows them, and are now; the longest known first. */
@@ -197,6 +220,7 @@ final class Presence {
                 .filter(peer -> answers(peer, nowSeconds) && isMostlyThere(peer, nowSeconds))
                 .forEach(candidates::add);
         candidates.remove(self);
+        candidates.removeIf(peer -> knownSeconds(peer, nowSeconds) < provenSeconds);
         return candidates.size() < MoneyLock.CABAL
                 ? List.of()
                 : candidates.stream().limit(MoneyLock.CABAL).toList();

@@ -26,7 +26,7 @@ final class Wakefulness {
     /** Looks whether enough of those that are believed are there. */
     void tick() {
         long now = node.nowSeconds();
-        if (node.presence().isAwake(now, companions(), node::weightMicros)) {
+        if (node.presence().isAwake(now, node.anchors().areThere() ? 0 : companions(), node::weightMicros)) {
             if (!isAwake) {
                 node.write(MoneyEntry.of(Kind.AWAKE, now, MoneyEntry.NOTHING));
                 wake(now);
@@ -45,7 +45,7 @@ final class Wakefulness {
         }
     }
 
-    /** Of how many believed neighbours this peer must hear to be awake. */
+    /** Of how many believed neighbours this peer must hear to be awake, and so many of a jury must answer, without its {@link Anchors}. */
     int companions() {
         MoneySetup setup = node.setup();
         if (!setup.isSmall()) {

@@ -61,8 +61,12 @@ public record Wallet(
         }
     }
 
-    /** What a peer is believed for, and how much of it is at risk; a liar is believed for nothing. */
-    public record Trusted(PeerId peer, long believedMicros, long atRiskMicros, boolean isLiar) {}
+    /**
+     * What a peer is believed for, and how much of it is at risk; a liar is believed for nothing.
+     *
+     * @param isAnchor whether it was introduced, or named by the owner: to hear all of these is enough to be awake
+     */
+    public record Trusted(PeerId peer, long believedMicros, long atRiskMicros, boolean isAnchor, boolean isLiar) {}
 
     /**
      * What locks have cost besides their amounts.
@@ -130,7 +134,7 @@ public record Wallet(
                 node.isAwake(),
                 node.belief().leftMicros(node.nowSeconds()),
                 deals,
-                trusted(node.belief(), node.nowSeconds()));
+                trusted(node.belief(), node.anchors().all(), node.nowSeconds()));
     }
 
     private static Deal deal(MoneyNode node, Held held, boolean isIncome) {
@@ -167,16 +171,17 @@ public record Wallet(
         return from < node.nowSeconds() ? 0 : from;
     }
 
-    private static List<Trusted> trusted(Belief belief, long nowSeconds) {
+    private static List<Trusted> trusted(Belief belief, List<PeerId> anchors, long nowSeconds) {
         List<Trusted> trusted = new ArrayList<>();
         for (PeerId peer : belief.known()) {
             long believed = belief.believedMicros(peer, nowSeconds);
             if (believed > 0) {
-                trusted.add(new Trusted(peer, believed, believed - belief.spareMicros(peer, nowSeconds), false));
+                long atRisk = believed - belief.spareMicros(peer, nowSeconds);
+                trusted.add(new Trusted(peer, believed, atRisk, anchors.contains(peer), false));
             }
         }
         trusted.sort(Comparator.comparingLong((Trusted peer) -> -peer.believedMicros()));
-        belief.excluded().forEach(liar -> trusted.add(new Trusted(liar, 0, 0, true)));
+        belief.excluded().forEach(liar -> trusted.add(new Trusted(liar, 0, 0, false, true)));
         return trusted;
     }
 }

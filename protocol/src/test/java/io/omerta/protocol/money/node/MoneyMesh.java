@@ -49,6 +49,7 @@ final class MoneyMesh {
         int byTime = Long.compare(one.atMillis, other.atMillis);
         return byTime != 0 ? byTime : Long.compare(one.order, other.order);
     });
+    private final boolean hasOneFounder;
     private long orders;
 
     /** One peer, with its journal. */
@@ -80,10 +81,19 @@ final class MoneyMesh {
 
         void start() {
             TreeMap<PeerId, Long> introduced = new TreeMap<>();
-            neighbours(place).forEach(other -> introduced.put(peer(other), MoneySetup.INTRODUCED_MICROS));
+            neighbours(place).stream()
+                    .filter(other -> !hasOneFounder || other == 0)
+                    .forEach(other -> introduced.put(peer(other), MoneySetup.INTRODUCED_MICROS));
             money = new MoneyNode(
                     identity,
-                    new MoneySetup(terms, introduced, MoneySetup.COMPANIONS, 2_000_000, false, FOUNDED_MILLIS, carried),
+                    new MoneySetup(
+                            terms,
+                            introduced,
+                            MoneySetup.COMPANIONS,
+                            2_000_000,
+                            hasOneFounder,
+                            FOUNDED_MILLIS,
+                            carried),
                     new MoneyObserver() {
                         @Override
                         public void refused(StatementRefusal reason) {
@@ -203,6 +213,16 @@ final class MoneyMesh {
     }
 
     MoneyMesh(long seed, int size) {
+        this(seed, size, false);
+    }
+
+    /** As live nodes begin: all are neighbours and believe the first, who believes nobody. */
+    static MoneyMesh ofOneFounder(long seed, int size) {
+        return new MoneyMesh(seed, size, true);
+    }
+
+    private MoneyMesh(long seed, int size, boolean hasOneFounder) {
+        this.hasOneFounder = hasOneFounder;
         this.random = new SplittableRandom(seed);
         this.identities = new SimulatedIdentities(seed);
         Verifier verifier = (signer, message, signature) -> {
@@ -216,7 +236,9 @@ final class MoneyMesh {
                     identities.signer(place), hasher, verifier, ByteString.of(new byte[] {(byte) place}));
             nodes.add(new Node(place, identity));
             places.put(identity.peerId(), place);
-            grants.put(identity.peerId(), place == 0 ? FUNDS : 0L);
+            if (place == 0 || !hasOneFounder) {
+                grants.put(identity.peerId(), place == 0 ? FUNDS : 0L);
+            }
         }
         this.terms = MoneyTerms.of(grants);
         nodes.forEach(Node::start);
@@ -228,6 +250,9 @@ final class MoneyMesh {
         for (int step = 1; step <= NEIGHBOURS; step++) {
             neighbours.add((place + step * step) % nodes.size());
             neighbours.add(Math.floorMod(place - step * step, nodes.size()));
+        }
+        if (hasOneFounder) {
+            neighbours.addAll(places.values());
         }
         neighbours.remove(place);
         return List.copyOf(neighbours);

@@ -19,7 +19,7 @@ class PresenceTest {
     private static final List<PeerId> FIVE =
             IntStream.rangeClosed(1, 5).mapToObj(PresenceTest::peer).toList();
 
-    private final Presence presence = new Presence();
+    private Presence presence = new Presence(0);
     private long now = 1_000_000;
 
     private static PeerId peer(int number) {
@@ -30,6 +30,27 @@ class PresenceTest {
         for (long until = now + hours * HOUR; now < until; now += 60) {
             neighbours.forEach(neighbour -> presence.heard(neighbour, now, now));
         }
+    }
+
+    @Test
+    void aMorningDoesNotMakeWitnessesOfLaptopsWhereADayIsAskedFor() {
+        presence = new Presence(24 * HOUR);
+        hear(FIVE, 3);
+        assertEquals(List.of(), presence.candidates(SELF, FIVE, peer -> 1, now));
+        hear(FIVE.subList(0, 3), 16);
+        hear(FIVE, 6);
+        assertEquals(List.of(), presence.candidates(SELF, FIVE, peer -> 1, now));
+    }
+
+    @Test
+    void aDayOfListeningDoesAndADayOfSleepDoesNot() {
+        presence = new Presence(24 * HOUR);
+        hear(FIVE, 13);
+        now += 48 * HOUR;
+        hear(FIVE, 1);
+        assertEquals(List.of(), presence.candidates(SELF, FIVE, peer -> 1, now));
+        hear(FIVE, 11);
+        assertEquals(FIVE, presence.candidates(SELF, FIVE, peer -> 1, now));
     }
 
     @Test
