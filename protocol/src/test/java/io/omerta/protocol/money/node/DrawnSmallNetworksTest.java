@@ -32,7 +32,7 @@ class DrawnSmallNetworksTest {
         SplittableRandom random = new SplittableRandom(seed);
         int servers = random.nextInt(1, 3);
         int size = servers + random.nextInt(2, 5);
-        MoneyMesh mesh = MoneyMesh.ofOneFounder(seed, size);
+        MoneyMesh mesh = MoneyMesh.ofFounders(seed, size, 1);
         // No two lids close together, which a lone founder cannot tell from a failure of its own line.
         int[] mornings = random.ints(0, STEPS_AWAKE).distinct().limit(size).toArray();
         long[] balances = new long[size];

@@ -49,7 +49,10 @@ final class MoneyMesh {
         int byTime = Long.compare(one.atMillis, other.atMillis);
         return byTime != 0 ? byTime : Long.compare(one.order, other.order);
     });
-    private final boolean hasOneFounder;
+
+    /** Of a small network; 0 in a large one. */
+    private final int founders;
+
     private long orders;
 
     /** One peer, with its journal. */
@@ -82,18 +85,12 @@ final class MoneyMesh {
         void start() {
             TreeMap<PeerId, Long> introduced = new TreeMap<>();
             neighbours(place).stream()
-                    .filter(other -> !hasOneFounder || other == 0)
+                    .filter(other -> founders == 0 || other < founders)
                     .forEach(other -> introduced.put(peer(other), MoneySetup.INTRODUCED_MICROS));
             money = new MoneyNode(
                     identity,
                     new MoneySetup(
-                            terms,
-                            introduced,
-                            MoneySetup.COMPANIONS,
-                            2_000_000,
-                            hasOneFounder,
-                            FOUNDED_MILLIS,
-                            carried),
+                            terms, introduced, MoneySetup.COMPANIONS, 2_000_000, founders > 0, FOUNDED_MILLIS, carried),
                     new MoneyObserver() {
                         @Override
                         public void refused(StatementRefusal reason) {
@@ -213,16 +210,16 @@ final class MoneyMesh {
     }
 
     MoneyMesh(long seed, int size) {
-        this(seed, size, false);
+        this(seed, size, 0);
     }
 
-    /** As live nodes begin: all are neighbours and believe the first, who believes nobody. */
-    static MoneyMesh ofOneFounder(long seed, int size) {
-        return new MoneyMesh(seed, size, true);
+    /** As live nodes begin: all are neighbours and believe the founders, who are the first. */
+    static MoneyMesh ofFounders(long seed, int size, int founders) {
+        return new MoneyMesh(seed, size, founders);
     }
 
-    private MoneyMesh(long seed, int size, boolean hasOneFounder) {
-        this.hasOneFounder = hasOneFounder;
+    private MoneyMesh(long seed, int size, int founders) {
+        this.founders = founders;
         this.random = new SplittableRandom(seed);
         this.identities = new SimulatedIdentities(seed);
         Verifier verifier = (signer, message, signature) -> {
@@ -236,7 +233,7 @@ final class MoneyMesh {
                     identities.signer(place), hasher, verifier, ByteString.of(new byte[] {(byte) place}));
             nodes.add(new Node(place, identity));
             places.put(identity.peerId(), place);
-            if (place == 0 || !hasOneFounder) {
+            if (place < founders || founders == 0) {
                 grants.put(identity.peerId(), place == 0 ? FUNDS : 0L);
             }
         }
@@ -251,7 +248,7 @@ final class MoneyMesh {
             neighbours.add((place + step * step) % nodes.size());
             neighbours.add(Math.floorMod(place - step * step, nodes.size()));
         }
-        if (hasOneFounder) {
+        if (founders > 0) {
             neighbours.addAll(places.values());
         }
         neighbours.remove(place);

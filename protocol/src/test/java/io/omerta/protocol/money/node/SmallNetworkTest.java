@@ -21,11 +21,11 @@ class SmallNetworkTest {
     private static final long GIFT = 10_000_000;
     private static final long PAID = 1_000_000;
 
-    private MoneyMesh mesh = MoneyMesh.ofOneFounder(1, 1);
+    private MoneyMesh mesh = MoneyMesh.ofFounders(1, 1, 1);
     private @Nullable Hash lastGift;
 
     private void found(int members) {
-        mesh = MoneyMesh.ofOneFounder(3, members);
+        mesh = MoneyMesh.ofFounders(3, members, 1);
         mesh.runMinutes(5);
     }
 
@@ -115,6 +115,46 @@ class SmallNetworkTest {
         for (int at = 0; at < mesh.nodes.size(); at++) {
             assertEquals(2 * PAID, free(at, PROVIDER), "at " + at);
         }
+    }
+
+    @Test
+    void theSecondOfTwoFoundersCanBePaidAfterDaysAway() {
+        mesh = MoneyMesh.ofFounders(3, 3, 2);
+        mesh.runMinutes(5);
+        give(FIRST_LAPTOP);
+        cutOff(1);
+        give(FIRST_LAPTOP);
+        mesh.runMinutes(3 * 24 * 60);
+        node(1).isAsleep = false;
+        mesh.runMinutes(180);
+
+        give(1);
+
+        assertEquals(GIFT, free(1, 1));
+        assertEquals(free(FOUNDER, FOUNDER), free(1, FOUNDER));
+    }
+
+    @Test
+    void aSoleFounderThatWasAwayForDaysTakesAnAccountsPastFromAnAnchorButNotFromItself() {
+        found(3);
+        give(FIRST_LAPTOP);
+        cutOff(FOUNDER);
+        Hash missed = pay(FIRST_LAPTOP, null, PROVIDER, PAID);
+        mesh.runMinutes(3 * 24 * 60);
+        node(FOUNDER).isAsleep = false;
+        mesh.runMinutes(180);
+        long before = free(FOUNDER, FOUNDER);
+
+        Hash later = pay(FIRST_LAPTOP, missed, PROVIDER, PAID);
+        mesh.runMinutes(180);
+        assertFalse(node(FOUNDER).money.books().own().counts(later));
+
+        node(FOUNDER).money.trust(mesh.peer(PROVIDER), GIFT);
+        mesh.runMinutes(180);
+        pay(FIRST_LAPTOP, later, FOUNDER, PAID);
+        mesh.runMinutes(180);
+
+        assertEquals(before + PAID, free(FOUNDER, FOUNDER));
     }
 
     @Test
