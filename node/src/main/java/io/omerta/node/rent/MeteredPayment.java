@@ -7,6 +7,7 @@ import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Price;
+import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.SessionPayment;
@@ -107,17 +108,12 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     /** Five whom this node believes, those first who are there, or nobody: so many sign what is owed while it is away. */
     private List<PeerId> meters(PeerId provider) {
         try {
-            List<PeerId> believed = peer
-                    .look(known -> known.money()
-                            .map(money ->
-                                    money.belief().mostBelieved(money.books().nowSeconds()))
-                            .orElse(List.of()))
-                    .get()
-                    .stream()
-                    .filter(meter -> !meter.equals(provider))
-                    .sorted(Comparator.comparing(meter -> !connected.test(meter)))
-                    .limit(MoneyLock.CABAL)
-                    .toList();
+            List<PeerId> believed =
+                    peer.look(known -> known.money().map(MoneyNode::meters).orElse(List.of())).get().stream()
+                            .filter(meter -> !meter.equals(provider))
+                            .sorted(Comparator.comparing(meter -> !connected.test(meter)))
+                            .limit(MoneyLock.CABAL)
+                            .toList();
             return believed.size() == MoneyLock.CABAL ? believed : List.of();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

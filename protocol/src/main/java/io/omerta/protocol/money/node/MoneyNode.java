@@ -256,6 +256,11 @@ public final class MoneyNode {
         return presence.candidates(identity.peerId(), belief.mostBelieved(nowSeconds), this::weightMicros, nowSeconds);
     }
 
+    /** Those whom this peer believes, in the order in which they are fit to be its meters. */
+    public List<PeerId> meters() {
+        return presence.steadyFirst(belief.mostBelieved(nowSeconds), this::weightMicros, nowSeconds);
+    }
+
     /** What this peer should ask now of those that it believes; to be called after each tick. Empty if it has missed nothing. */
     public Optional<Question> question() {
         return catchingUp.question();

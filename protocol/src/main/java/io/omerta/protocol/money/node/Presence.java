@@ -185,6 +185,14 @@ final class Presence {
         return contact.silentSeconds(listened) * MOSTLY <= listened - contact.firstListenedSeconds;
     }
 
+    /** The same peers, those first that are acquaintances and mostly there. To be there costs a free name nothing. */
+    List<PeerId> steadyFirst(List<PeerId> peers, ToLongFunction<PeerId> weightMicros, long nowSeconds) {
+        return peers.stream()
+                .sorted(Comparator.comparing(
+                        peer -> weightMicros.applyAsLong(peer) < ACQUAINTED_MICROS || !isMostlyThere(peer, nowSeconds)))
+                .toList();
+    }
+
     private long knownSeconds(PeerId peer, long nowSeconds) {
         Contact contact = contacts.get(peer);
         return contact == null ? 0 : Math.max(0, listenedSeconds(nowSeconds) - contact.firstListenedSeconds);

@@ -43,6 +43,18 @@ class PresenceTest {
     }
 
     @Test
+    void aLaptopComesAfterAServerButBeforeANameThatHasPaidATrifle() {
+        List<PeerId> three = FIVE.subList(0, 3);
+        hear(three, 8);
+        hear(three.subList(1, 3), 16);
+        hear(three, 1);
+
+        assertEquals(
+                List.of(peer(2), peer(1), peer(3)),
+                presence.steadyFirst(three, peer -> peer.equals(peer(3)) ? 1 : MoneySetup.INTRODUCED_MICROS, now));
+    }
+
+    @Test
     void aDayOfListeningDoesAndADayOfSleepDoesNot() {
         presence = new Presence(24 * HOUR);
         hear(FIVE, 13);
