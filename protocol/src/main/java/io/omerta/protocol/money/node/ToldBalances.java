@@ -172,19 +172,23 @@ final class ToldBalances {
                 .filter(answer -> supports.test(answer.getValue()))
                 .mapToLong(answer -> jury.beliefMicros().getOrDefault(answer.getKey(), 0L))
                 .summaryStatistics();
-        // A newcomer may have nobody but its inviter. A founder's own books are as good as those of one other, unless
-        // it has
-        // been away for days and that one is its anchor.
-        boolean needsTwo =
-                node.terms().grantsMicros().containsKey(node.identity().peerId())
-                        && !(node.catchingUp().hasGap()
-                                && jury.anchors().stream()
-                                        .map(answers::get)
-                                        .filter(Objects::nonNull)
-                                        .anyMatch(supports));
         return voices.getSum() >= BELIEVED_MICROS
-                && (voices.getCount() > 1 || !needsTwo)
+                && (voices.getCount() > 1 || isOneEnough(answers, supports, jury))
                 && jury.finds(answers, supports, one -> true);
+    }
+
+    /**
+     * A newcomer may have nobody but its inviter. A founder's own books are as good as those of one other, unless it has been away
+     * for days and that one is its anchor.
+     */
+    private boolean isOneEnough(Map<PeerId, Balance> answers, Predicate<Balance> supports, Jury jury) {
+        boolean isFounder =
+                node.terms().grantsMicros().containsKey(node.identity().peerId());
+        boolean isAnchor = jury.anchors().stream()
+                .map(answers::get)
+                .filter(Objects::nonNull)
+                .anyMatch(supports);
+        return !isFounder || (isAnchor && node.catchingUp().hasGap());
     }
 
     /** Nobody makes a peer forget locks of its own: it would sign their rivals. */
