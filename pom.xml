@@ -52,6 +52,9 @@
   </modules>
 
   <properties>
+    <!-- Most tests are over before the second compiler is of any use. Modules that simulate for minutes have it, late and brief. -->
+    <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
+    <tests.both-compilers>-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=1800 -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=120000</tests.both-compilers>
     <!-- Where the sources are. Whoever publishes packages gives the address: -Domerta.home=https://... -->
     <omerta.home>https://localhost/omerta.git</omerta.home>
 
@@ -187,8 +190,8 @@
             <!-- Two classes at once. So none may have a fixed port, or a fixed name for a namespace or machine. -->
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Most tests are over before the second compiler is of any use, and leave no core free for a collector. -->
-            <argLine>-Xss4m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <!-- They leave no core free for a collector. -->
+            <argLine>-Xss4m ${tests.compilers} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
             <consoleOutputReporter><disable>false</disable></consoleOutputReporter>
           </configuration>
         </plugin>

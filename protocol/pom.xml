@@ -12,6 +12,10 @@
   <name>Omerta protocol machines</name>
   <description>Protocol machines and host ports: pure functions, no threads, clocks, sockets or simulator.</description>
 
+  <properties>
+    <tests.compilers>${tests.both-compilers}</tests.compilers>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

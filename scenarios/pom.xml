@@ -12,6 +12,10 @@
   <name>Omerta scenarios</name>
   <description>Scenario files: schema, strict loader, runner; and the shipped scenarios and presets.</description>
 
+  <properties>
+    <tests.compilers>${tests.both-compilers}</tests.compilers>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId></dependency>
