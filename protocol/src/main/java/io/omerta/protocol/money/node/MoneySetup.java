@@ -40,7 +40,7 @@ public record MoneySetup(
         this(terms, introducedMicros, companions, rateMicros, false, 0);
     }
 
-    /** Of a peer in a network that carries nothing over from version 1. */
+    /** Of a peer in a network that carries nothing over from version 1, to which any neighbour will do as a witness. */
     public MoneySetup(
             MoneyTerms terms,
             SortedMap<PeerId, Long> introducedMicros,
@@ -48,19 +48,7 @@ public record MoneySetup(
             long rateMicros,
             boolean isSmall,
             long fromMillis) {
-        this(terms, introducedMicros, companions, rateMicros, isSmall, fromMillis, CarriedBalances.NONE);
-    }
-
-    /** Of a peer to which any neighbour that is there will do as a witness. */
-    public MoneySetup(
-            MoneyTerms terms,
-            SortedMap<PeerId, Long> introducedMicros,
-            int companions,
-            long rateMicros,
-            boolean isSmall,
-            long fromMillis,
-            CarriedBalances carried) {
-        this(terms, introducedMicros, companions, rateMicros, isSmall, fromMillis, carried, 0);
+        this(terms, introducedMicros, companions, rateMicros, isSmall, fromMillis, CarriedBalances.NONE, 0);
     }
 
     public MoneySetup {

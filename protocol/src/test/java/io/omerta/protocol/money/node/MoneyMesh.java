@@ -90,7 +90,14 @@ final class MoneyMesh {
             money = new MoneyNode(
                     identity,
                     new MoneySetup(
-                            terms, introduced, MoneySetup.COMPANIONS, 2_000_000, founders > 0, FOUNDED_MILLIS, carried),
+                            terms,
+                            introduced,
+                            MoneySetup.COMPANIONS,
+                            2_000_000,
+                            founders > 0,
+                            FOUNDED_MILLIS,
+                            carried,
+                            0),
                     new MoneyObserver() {
                         @Override
                         public void refused(StatementRefusal reason) {
