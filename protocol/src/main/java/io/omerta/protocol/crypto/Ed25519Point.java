@@ -1,136 +1,107 @@
 package io.omerta.protocol.crypto;
 
-import org.bouncycastle.math.ec.rfc7748.X25519Field;
+import static io.omerta.protocol.crypto.Ed25519Number.LIMBS;
 
 /**
- * A point of the curve in extended coordinates (RFC 8032, 5.1.4), to which others are added. The field is Bouncy Castle's,
- * whose factors may be sums of two products at most. Takes a time that depends on the values: for public ones only.
+ * A point of the curve in extended coordinates (RFC 8032, 5.1.4), to which others are added. Takes a time that depends on the values:
+ * for public ones only.
  */
 final class Ed25519Point {
-    static final int BYTES = 32;
+    static final int BYTES = Ed25519Number.BYTES;
 
     /** Length of a point that is ready to be added: y + x, y - x and 2dxy. */
-    static final int ADDEND_INTS = 3 * X25519Field.SIZE;
+    static final int ADDEND_LIMBS = 3 * LIMBS;
 
-    private static final int[] D = curveConstant();
+    private static final Ed25519Number D = new Ed25519Number(-121_665).times(new Ed25519Number(121_666).inverse());
+    private static final Ed25519Number TWICE_D = D.times(new Ed25519Number(2));
 
-    private final int[] x = X25519Field.create();
-    private final int[] y = small(1);
-    private final int[] z = small(1);
-    private final int[] t = X25519Field.create();
+    private final Ed25519Number x = new Ed25519Number(0);
+    private final Ed25519Number y = new Ed25519Number(1);
+    private final Ed25519Number z = new Ed25519Number(1);
+    private final Ed25519Number t = new Ed25519Number(0);
 
-    private final int[] a = X25519Field.create();
-    private final int[] b = X25519Field.create();
-    private final int[] c = X25519Field.create();
-    private final int[] d = X25519Field.create();
+    private final Ed25519Number a = new Ed25519Number(0);
+    private final Ed25519Number b = new Ed25519Number(0);
+    private final Ed25519Number c = new Ed25519Number(0);
+    private final Ed25519Number d = new Ed25519Number(0);
 
     /** The neutral element. */
     Ed25519Point() {}
 
     /** Decodes a point that is known to be valid (5.1.3). */
     Ed25519Point(byte[] encoded) {
-        X25519Field.decode255(encoded, y);
-        X25519Field.sqr(y, a);
-        X25519Field.mul(a, D, b);
-        X25519Field.subOne(a);
-        X25519Field.addOne(b);
-        if (!X25519Field.sqrtRatioVar(a, b, x)) {
-            throw new IllegalArgumentException("not a point of the curve");
-        }
-        X25519Field.normalize(x);
-        if (((x[0] & 1) == 1) != (encoded[BYTES - 1] < 0)) {
-            X25519Field.negate(x, x);
-            X25519Field.normalize(x);
-        }
-        X25519Field.mul(x, y, t);
-    }
-
-    private static int[] small(int number) {
-        int[] element = X25519Field.create();
-        element[0] = number;
-        return element;
-    }
-
-    private static int[] product(int[] one, int[] other) {
-        int[] product = X25519Field.create();
-        X25519Field.mul(one, other, product);
-        return product;
-    }
-
-    private static int[] inverse(int[] element) {
-        int[] inverse = X25519Field.create();
-        X25519Field.invVar(element, inverse);
-        return inverse;
-    }
-
-    private static int[] curveConstant() {
-        return product(small(-121_665), inverse(small(121_666)));
+        y.set(new Ed25519Number(encoded));
+        Ed25519Number square = y.times(y);
+        a.setDifference(square, z);
+        b.setSum(square.times(D), z);
+        Ed25519Number root = a.rootOver(b);
+        x.setProduct(root, new Ed25519Number(root.isOdd() == (encoded[BYTES - 1] < 0) ? 1 : -1));
+        t.setProduct(x, y);
     }
 
     Ed25519Point copy() {
         Ed25519Point copy = new Ed25519Point();
-        X25519Field.copy(x, 0, copy.x, 0);
-        X25519Field.copy(y, 0, copy.y, 0);
-        X25519Field.copy(z, 0, copy.z, 0);
-        X25519Field.copy(t, 0, copy.t, 0);
+        copy.x.set(x);
+        copy.y.set(y);
+        copy.z.set(z);
+        copy.t.set(t);
         return copy;
     }
 
     /** Adds or subtracts one of some {@link #addends}. The formulas hold for all points, equal ones too. */
-    void add(int[] addends, int place, boolean subtracts) {
-        int at = place * ADDEND_INTS;
-        X25519Field.apm(y, x, b, a);
-        X25519Field.copy(addends, at, subtracts ? c : d, 0);
-        X25519Field.copy(addends, at + X25519Field.SIZE, subtracts ? d : c, 0);
-        X25519Field.mul(a, c, x);
-        X25519Field.mul(b, d, y);
-        X25519Field.copy(addends, at + 2 * X25519Field.SIZE, c, 0);
-        X25519Field.mul(t, c, t);
-        X25519Field.add(z, z, z);
-        X25519Field.carry(z);
+    void add(long[] addends, int place, boolean subtracts) {
+        int at = place * ADDEND_LIMBS;
+        Ed25519Number plus = subtracts ? c : d;
+        Ed25519Number minus = subtracts ? d : c;
+        plus.load(addends, at);
+        minus.load(addends, at + LIMBS);
+        a.setDifference(y, x);
+        b.setSum(y, x);
+        x.setProduct(a, c);
+        y.setProduct(b, d);
+        c.load(addends, at + 2 * LIMBS);
+        t.setProduct(t, c);
+        z.setSum(z, z);
         // x, y, t and z are now the RFC's A, B, C and D; a, c, d and b become its E, F, G and H.
-        X25519Field.apm(y, x, b, a);
-        X25519Field.apm(z, t, subtracts ? c : d, subtracts ? d : c);
-        X25519Field.mul(a, c, x);
-        X25519Field.mul(d, b, y);
-        X25519Field.mul(a, b, t);
-        X25519Field.mul(c, d, z);
+        a.setDifference(y, x);
+        b.setSum(y, x);
+        plus.setSum(z, t);
+        minus.setDifference(z, t);
+        x.setProduct(a, c);
+        y.setProduct(d, b);
+        t.setProduct(a, b);
+        z.setProduct(c, d);
     }
 
     /** Points as {@link #add} takes them, at the price of one inversion for all. */
-    static int[] addends(Ed25519Point... points) {
-        int[][] before = new int[points.length + 1][];
-        before[0] = small(1);
+    static long[] addends(Ed25519Point... points) {
+        Ed25519Number[] before = new Ed25519Number[points.length + 1];
+        before[0] = new Ed25519Number(1);
         for (int i = 0; i < points.length; i++) {
-            before[i + 1] = product(before[i], points[i].z);
+            before[i + 1] = before[i].times(points[i].z);
         }
-        int[] addends = new int[points.length * ADDEND_INTS];
-        int[] inverse = inverse(before[points.length]);
+        long[] addends = new long[points.length * ADDEND_LIMBS];
+        Ed25519Number inverse = before[points.length].inverse();
         for (int i = points.length - 1; i >= 0; i--) {
-            points[i].writeAddend(product(inverse, before[i]), addends, i * ADDEND_INTS);
-            inverse = product(inverse, points[i].z);
+            points[i].writeAddend(inverse.times(before[i]), addends, i * ADDEND_LIMBS);
+            inverse.setProduct(inverse, points[i].z);
         }
         return addends;
     }
 
-    private void writeAddend(int[] inverseOfZ, int[] addends, int at) {
-        X25519Field.apm(product(y, inverseOfZ), product(x, inverseOfZ), a, b);
-        X25519Field.add(D, D, c);
-        X25519Field.copy(a, 0, addends, at);
-        X25519Field.copy(b, 0, addends, at + X25519Field.SIZE);
-        X25519Field.copy(product(product(t, inverseOfZ), c), 0, addends, at + 2 * X25519Field.SIZE);
+    private void writeAddend(Ed25519Number inverseOfZ, long[] addends, int at) {
+        a.setSum(y, x);
+        b.setDifference(y, x);
+        a.times(inverseOfZ).store(addends, at);
+        b.times(inverseOfZ).store(addends, at + LIMBS);
+        t.times(inverseOfZ).times(TWICE_D).store(addends, at + 2 * LIMBS);
     }
 
     /** The canonical encoding (5.1.2). */
     byte[] encoded() {
-        int[] inverse = inverse(z);
-        X25519Field.mul(x, inverse, a);
-        X25519Field.mul(y, inverse, b);
-        X25519Field.normalize(a);
-        X25519Field.normalize(b);
-        byte[] encoded = new byte[BYTES];
-        X25519Field.encode(b, encoded);
-        encoded[BYTES - 1] |= (byte) (a[0] << 7);
+        Ed25519Number inverse = z.inverse();
+        byte[] encoded = y.times(inverse).encoded();
+        encoded[BYTES - 1] |= (byte) (x.times(inverse).isOdd() ? 0x80 : 0);
         return encoded;
     }
 }

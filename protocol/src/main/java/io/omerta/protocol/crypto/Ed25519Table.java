@@ -1,13 +1,16 @@
 package io.omerta.protocol.crypto;
 
+import static io.omerta.protocol.crypto.Ed25519Point.ADDEND_LIMBS;
+
 import io.omerta.protocol.wire.PeerId;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.bouncycastle.crypto.digests.SHA512Digest;
+import org.bouncycastle.util.Pack;
 
 /**
- * Multiples of a public key, 100 KB of them, with which a signature is confirmed by about ninety additions and no doubling.
+ * Multiples of a public key, 100 KB of them, with which a signature is confirmed by about eighty additions and no doubling.
  * Bouncy Castle keeps such a table for the base point only: with a decoded key it takes twice as long, and four times with
  * the check of R's subgroup that {@link Ed25519Verifier} needs. Ed25519TableTest holds the two to the same answers.
  *
@@ -19,7 +22,7 @@ final class Ed25519Table {
             BigInteger.ONE.shiftLeft(252).add(new BigInteger("27742317777372353535851937790883648493"));
 
     private static final int KEY_DIGIT_BITS = 5;
-    private static final int BASE_DIGIT_BITS = 6;
+    private static final int BASE_DIGIT_BITS = 8;
     private static final byte[] NEUTRAL = new Ed25519Point().encoded();
     private static final Ed25519Table BASE =
             new Ed25519Table(HexFormat.of().parseHex("58" + "66".repeat(31)), BASE_DIGIT_BITS);
@@ -28,7 +31,7 @@ final class Ed25519Table {
     private final int digitBits;
 
     /** For each digit of a scalar, the point times the digit's weight times 1 to half of the radix. */
-    private final int[][] rows;
+    private final long[][] rows;
 
     /** @param key known to be the canonical encoding of a point of prime order */
     Ed25519Table(PeerId key) {
@@ -38,11 +41,11 @@ final class Ed25519Table {
     private Ed25519Table(byte[] encoded, int digitBits) {
         this.encoded = encoded;
         this.digitBits = digitBits;
-        this.rows = new int[ORDER.bitLength() / digitBits + 1][];
+        this.rows = new long[ORDER.bitLength() / digitBits + 1][];
         Ed25519Point point = new Ed25519Point(encoded);
         Ed25519Point[] multiples = new Ed25519Point[1 << (digitBits - 1)];
         for (int row = 0; row < rows.length; row++) {
-            int[] unit = Ed25519Point.addends(point);
+            long[] unit = Ed25519Point.addends(point);
             multiples[0] = point.copy();
             for (int i = 1; i < multiples.length; i++) {
                 point.add(unit, 0, false);
@@ -81,19 +84,34 @@ final class Ed25519Table {
         return new BigInteger(1, org.bouncycastle.util.Arrays.reverse(bytes));
     }
 
-    /** A digit above half of the radix is taken as a negative one, and 1 is carried. */
+    /** All addends are fetched before the first is added: the processor then waits for several of them at once. */
     private void addMultiple(Ed25519Point sum, BigInteger scalar, boolean subtracts) {
-        int carry = 0;
+        int[] digits = digits(scalar);
+        long[] addends = new long[rows.length * ADDEND_LIMBS];
         for (int row = 0; row < rows.length; row++) {
-            int digit = carry;
-            for (int bit = 0; bit < digitBits; bit++) {
-                digit += (scalar.testBit(row * digitBits + bit) ? 1 : 0) << bit;
-            }
-            carry = digit > 1 << (digitBits - 1) ? 1 : 0;
-            digit -= carry << digitBits;
-            if (digit != 0) {
-                sum.add(rows[row], Math.abs(digit) - 1, subtracts != (digit < 0));
+            int place = Math.max(Math.abs(digits[row]) - 1, 0);
+            System.arraycopy(rows[row], place * ADDEND_LIMBS, addends, row * ADDEND_LIMBS, ADDEND_LIMBS);
+        }
+        for (int row = 0; row < rows.length; row++) {
+            if (digits[row] != 0) {
+                sum.add(addends, row, subtracts != (digits[row] < 0));
             }
         }
+    }
+
+    /** A digit above half of the radix is taken as a negative one, and 1 is carried. */
+    private int[] digits(BigInteger scalar) {
+        byte[] bytes =
+                Arrays.copyOf(org.bouncycastle.util.Arrays.reverse(scalar.toByteArray()), Ed25519Point.BYTES + 1);
+        int[] digits = new int[rows.length];
+        int carry = 0;
+        for (int row = 0; row < rows.length; row++) {
+            int bit = row * digitBits;
+            int around = Pack.littleEndianToShort(bytes, bit / Byte.SIZE);
+            int digit = carry + (around >> (bit % Byte.SIZE) & ((1 << digitBits) - 1));
+            carry = digit > 1 << (digitBits - 1) ? 1 : 0;
+            digits[row] = digit - (carry << digitBits);
+        }
+        return digits;
     }
 }

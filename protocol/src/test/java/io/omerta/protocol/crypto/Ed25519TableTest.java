@@ -155,7 +155,7 @@ class Ed25519TableTest {
     @Test
     void scalarsAtTheEdgesOfDigitsAreMultipliedAsTheTextbookDoes() {
         List<BigInteger> scalars = new ArrayList<>(List.of(ZERO, ONE, ORDER.subtract(ONE), ONE.shiftLeft(252)));
-        for (int bits : List.of(5, 6)) {
+        for (int bits : List.of(5, 8)) {
             int half = 1 << (bits - 1);
             for (int digit : List.of(1, half - 1, half, half + 1, 2 * half - 1)) {
                 scalars.add(Stream.iterate(0, at -> at < 252, at -> at + bits)
