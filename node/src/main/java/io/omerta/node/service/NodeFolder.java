@@ -17,6 +17,7 @@ import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.SegmentVerifier;
+import io.omerta.protocol.crypto.CachingSigner;
 import io.omerta.protocol.crypto.CachingVerifier;
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.HashDomain;
@@ -44,6 +45,9 @@ public record NodeFolder(Path root) {
     private static final int KEYS_MAX = 4_096;
 
     private static final int SIGNATURES_MAX = 16_384;
+
+    /** Signatures of its own that it neither makes nor checks again. */
+    private static final int OWN_SIGNATURES_MAX = 1_024;
 
     private static final HashDomain SECRET = HashDomain.of("omerta.node.secret");
 
@@ -375,10 +379,11 @@ public record NodeFolder(Path root) {
         Hasher hasher = new Sha256Hasher();
         // Nobody else can make this signature, and the node makes the same one after a restart.
         Hash secret = hasher.hash(SECRET, signer.sign(hasher.hash(SECRET, new Text("secret"))));
+        CachingSigner own = new CachingSigner(signer, OWN_SIGNATURES_MAX);
         return new NodeIdentity(
-                signer,
+                own,
                 hasher,
-                new CachingVerifier(new Ed25519Verifier(KEYS_MAX), SIGNATURES_MAX),
+                new CachingVerifier(own.before(new Ed25519Verifier(KEYS_MAX)), SIGNATURES_MAX),
                 ByteString.of(secret.toByteArray()));
     }
 
