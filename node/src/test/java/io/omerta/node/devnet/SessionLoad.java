@@ -59,13 +59,15 @@ import java.util.stream.Stream;
  *
  * <p>Seven peers with real keys, journals that are synced to the disk, and the encrypted mesh on the loopback interface go
  * through whole sessions of version 2: lock, metering, closing. In a round each rents twice from
- * each other one; the first rounds warm the compiler up. Counted are the
+ * each other one. So many rounds warm the compiler up, and as many are measured, until the peers have verified each other's new
+ * blocks: that comes with a keepalive, long after the session. Counted are the
  * messages that reach a machine; the time is that of senders and receivers together, gossip and the kernel's part included.
  * Only the rented machines are stand-ins, and the limits on requests and open sessions are lifted.
  */
 public final class SessionLoad {
     private static final int NODES = Devnet.NODES_MIN;
     private static final long RATE_MICROS = 2_000_000;
+    private static final long FETCH_MILLIS = 5_000;
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final List<Member> members = new ArrayList<>();
@@ -80,9 +82,7 @@ public final class SessionLoad {
         SessionLoad load = new SessionLoad();
         try {
             load.start(folder);
-            for (int round = 1; round <= (arguments.length == 0 ? 16 : Integer.parseInt(arguments[0])); round++) {
-                load.measure(round);
-            }
+            load.measure(arguments.length == 0 ? 20 : Integer.parseInt(arguments[0]));
         } finally {
             for (AutoCloseable part : load.open) {
                 part.close();
@@ -183,19 +183,25 @@ public final class SessionLoad {
                 usual.fetchesMax());
     }
 
-    private void measure(int round) throws Exception {
+    private void measure(int rounds) throws Exception {
+        measure("warming up", rounds);
+        measure("measured", rounds);
+    }
+
+    private void measure(String name, int rounds) throws Exception {
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         long messagesBefore = messages();
         long threadsBefore = threadNanos();
         long processBefore = system.getProcessCpuTime();
-        for (int turn = 0; turn < 2 * (NODES - 1); turn++) {
+        for (int turn = 0; turn < rounds * 2 * (NODES - 1); turn++) {
             rentAtOnce(1 + turn % (NODES - 1));
         }
+        Thread.sleep(PeerLimits.DEFAULT.keepaliveMillis() + FETCH_MILLIS);
         long messages = messages() - messagesBefore;
         System.out.printf(
                 Locale.ROOT,
-                "round %d: %,d messages, %,.0f per CPU second of the nodes' threads, %,.0f of the process%n",
-                round,
+                "%s: %,d messages, %,.0f per CPU second of the nodes' threads, %,.0f of the process%n",
+                name,
                 messages,
                 1e9 * messages / (threadNanos() - threadsBefore),
                 1e9 * messages / (system.getProcessCpuTime() - processBefore));
