@@ -65,7 +65,7 @@ final class GroupCommit {
         long written = 0;
         try {
             for (List<byte[]> batch = next(); !batch.isEmpty(); batch = next()) {
-                batch.forEach(journal::append);
+                journal.appendAll(batch);
                 journal.sync();
                 written += batch.size();
                 if (!isHalted()) {

@@ -28,6 +28,10 @@ public final class FileJournal implements Journal, Closeable {
     /** A longer file is not read into the heap, which may be smaller than it. */
     private static final int COPIED_BYTES_MAX = 16 << 20;
 
+    /** Records that are appended together go to the system in pieces of up to this length. */
+    static final int GATHERED_BYTES_MAX = 64 << 10;
+
+    private final ByteBuffer gathered = ByteBuffer.allocate(GATHERED_BYTES_MAX);
     private final Path file;
     private FileChannel channel;
     private FileLock lock;
@@ -205,11 +209,26 @@ public final class FileJournal implements Journal, Closeable {
 
     @Override
     public void append(byte[] entry) {
+        appendAll(List.of(entry));
+    }
+
+    @Override
+    public void appendAll(List<byte[]> entries) {
         requireUsable();
         try {
-            ByteBuffer record = JournalFormat.record(checksum, entry);
-            write(record);
-            checksum = JournalFormat.last(record);
+            for (byte[] entry : entries) {
+                ByteBuffer record = JournalFormat.record(checksum, entry);
+                checksum = JournalFormat.last(record);
+                if (record.remaining() > gathered.remaining()) {
+                    writeGathered();
+                }
+                if (record.remaining() > gathered.remaining()) {
+                    write(record);
+                } else {
+                    gathered.put(record);
+                }
+            }
+            writeGathered();
         } catch (IOException e) {
             throw fail("append to the journal", e);
         }
@@ -307,6 +326,11 @@ public final class FileJournal implements Journal, Closeable {
     private void release() throws IOException {
         lock.release();
         channel.close();
+    }
+
+    private void writeGathered() throws IOException {
+        write(gathered.flip());
+        gathered.clear();
     }
 
     private void write(ByteBuffer bytes) throws IOException {

@@ -59,9 +59,14 @@ public final class ShrinkingJournal implements Journal {
 
     @Override
     public void append(byte[] entry) {
-        file.append(entry);
+        appendAll(List.of(entry));
+    }
+
+    @Override
+    public void appendAll(List<byte[]> entries) {
+        file.appendAll(entries);
         if (shorter != null) {
-            since.add(entry.clone());
+            entries.forEach(entry -> since.add(entry.clone()));
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,22 @@ class FileJournalTest {
         List<byte[]> found = read(file());
         assertEquals(ENTRIES.size(), found.size());
         assertBeginning(found, "as written");
+    }
+
+    @Test
+    void entriesAppendedTogetherMakeTheSameFileAsOneByOne() throws IOException {
+        int fills = FileJournal.GATHERED_BYTES_MAX - JournalFormat.HEADER_BYTES - JournalFormat.TRAILER_BYTES;
+        List<byte[]> entries = IntStream.of(3, fills, 0, fills + 1, 5, fills / 2, fills / 2, 3 * fills, 7, 1)
+                .mapToObj(FileJournalTest::bytes)
+                .toList();
+        Path single = folder.resolve("single");
+        try (FileJournal together = FileJournal.open(file());
+                FileJournal oneByOne = FileJournal.open(single)) {
+            together.appendAll(entries);
+            entries.forEach(oneByOne::append);
+        }
+        assertArrayEquals(entries.toArray(), read(file()).toArray());
+        assertEquals(-1, Files.mismatch(file(), single));
     }
 
     @Test

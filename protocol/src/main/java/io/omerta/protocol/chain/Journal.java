@@ -17,6 +17,11 @@ public interface Journal {
      */
     void append(byte[] entry);
 
+    /** Appends each of some entries; that may cost less than one by one. */
+    default void appendAll(List<byte[]> entries) {
+        entries.forEach(this::append);
+    }
+
     /** Makes durable what was appended; returns when it is. */
     void sync();
 
