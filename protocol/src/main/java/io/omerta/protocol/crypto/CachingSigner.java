@@ -3,6 +3,7 @@ package io.omerta.protocol.crypto;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
+import java.util.Objects;
 
 /**
  * Remembers the signatures that it has made most recently: a witness signs one statement for several purposes, and hears it back
@@ -31,10 +32,10 @@ public final class CachingSigner implements Signer {
     /** A verifier that asks another about all but what is remembered here. */
     public Verifier before(Verifier others) {
         return (peer, message, signature) ->
-                peer.equals(peerId()) && hasMade(message, signature) || others.verify(peer, message, signature);
+                (peer.equals(peerId()) && hasMade(message, signature)) || others.verify(peer, message, signature);
     }
 
     private synchronized boolean hasMade(Hash message, Signature signature) {
-        return signature.equals(made.get(message));
+        return Objects.equals(made.get(message), signature);
     }
 }
