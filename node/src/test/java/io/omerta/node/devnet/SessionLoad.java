@@ -58,16 +58,17 @@ import java.util.stream.Stream;
  * Messages of sessions that live nodes take for a second of processor time: {@code .ci/bench node [ROUNDS]}.
  *
  * <p>Seven peers with real keys, journals that are synced to the disk, and the encrypted mesh on the loopback interface go
- * through whole sessions of version 2: lock, metering, closing. In a round each rents twice from
- * each other one. So many rounds warm the compiler up, and as many are measured, until the peers have verified each other's new
- * blocks: that comes with a keepalive, long after the session. Counted are the
- * messages that reach a machine; the time is that of senders and receivers together, gossip and the kernel's part included.
+ * through whole sessions of version 2: lock, metering, closing. In a round each rents twice from each other one. ROUNDS
+ * rounds warm the compiler up, and as many more are measured. Each half lasts until the peers have verified each other's new
+ * blocks, which come with a keepalive, long after the session.
+ *
+ * <p>Counted are the messages that reach a machine; the time is that of senders and receivers together, gossip and the kernel's part included.
  * Only the rented machines are stand-ins, and the limits on requests and open sessions are lifted.
  */
 public final class SessionLoad {
     private static final int NODES = Devnet.NODES_MIN;
     private static final long RATE_MICROS = 2_000_000;
-    private static final long FETCH_MILLIS = 5_000;
+    private static final long BLOCKS_PATIENCE_NANOS = 120_000_000_000L;
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final List<Member> members = new ArrayList<>();
@@ -196,7 +197,7 @@ public final class SessionLoad {
         for (int turn = 0; turn < rounds * 2 * (NODES - 1); turn++) {
             rentAtOnce(1 + turn % (NODES - 1));
         }
-        Thread.sleep(PeerLimits.DEFAULT.keepaliveMillis() + FETCH_MILLIS);
+        awaitBlocks();
         long messages = messages() - messagesBefore;
         System.out.printf(
                 Locale.ROOT,
@@ -233,6 +234,23 @@ public final class SessionLoad {
         }
         for (int node = 0; node < NODES; node++) {
             owners.awaitState(node, new SessionKey("02@2", ids.get(node), "Consumer"), "PAID");
+        }
+    }
+
+    /** Until each has verified the chains of the others as far as they go now. */
+    private void awaitBlocks() throws Exception {
+        long deadline = System.nanoTime() + BLOCKS_PATIENCE_NANOS;
+        for (Member owner : members) {
+            long height = owner.peer().look(peer -> peer.chain().height()).get();
+            for (Member other : members) {
+                while (other != owner
+                        && other.peer().look(peer -> peer.knows(owner.id())).get() < height) {
+                    if (System.nanoTime() - deadline > 0) {
+                        throw new IllegalStateException(other.name() + " does not get the blocks of " + owner.name());
+                    }
+                    Thread.sleep(250);
+                }
+            }
         }
     }
 

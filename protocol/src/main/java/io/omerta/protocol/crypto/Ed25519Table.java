@@ -11,8 +11,8 @@ import org.bouncycastle.util.Pack;
 
 /**
  * Multiples of a public key, 100 KB of them, with which a signature is confirmed by about eighty additions and no doubling.
- * Bouncy Castle keeps such a table for the base point only: with a decoded key it takes twice as long, and four times with
- * the check of R's subgroup that {@link Ed25519Verifier} needs. Ed25519TableTest holds the two to the same answers.
+ * Bouncy Castle keeps such a table for the base point only, and needs a check of R's subgroup besides for {@link
+ * Ed25519Verifier}. Ed25519TableTest holds the two to the same answers.
  *
  * <p>The key A is of the prime-order subgroup, and so is [S]B - [k]A. If R is the encoding of that point, it is canonical
  * and of the subgroup without a check of its own. Immutable.
