@@ -26,11 +26,19 @@ public final class CsvWriter implements Closeable {
 
     private final Writer writer;
     private final int columns;
+    private final StringBuilder line = new StringBuilder();
+
+    /** The fields of the last row, as given and as written: most of them stand in the next one too. */
+    private final String[] above;
+
+    private final String[] written;
 
     /** Writes the columns' names as the first row. */
     public CsvWriter(Writer writer, List<String> columns) throws IOException {
         this.writer = writer;
         this.columns = columns.size();
+        this.above = new String[columns.size()];
+        this.written = new String[columns.size()];
         row(columns);
     }
 
@@ -39,7 +47,7 @@ public final class CsvWriter implements Closeable {
         // A title may hold half a surrogate pair, which is no reason to lose the figures.
         OutputStream stream = Files.newOutputStream(file);
         Writer writer = new OutputStreamWriter(
-                file.toString().endsWith(".gz") ? new GZIPOutputStream(stream, 1 << 16) : stream,
+                file.toString().endsWith(".gz") ? new QuickGzip(stream) : stream,
                 StandardCharsets.UTF_8
                         .newEncoder()
                         .onUnmappableCharacter(CodingErrorAction.REPLACE)
@@ -52,13 +60,16 @@ public final class CsvWriter implements Closeable {
         if (fields.size() != columns) {
             throw new IllegalArgumentException("a row has " + fields.size() + " fields for " + columns + " columns");
         }
+        line.setLength(0);
         for (int i = 0; i < fields.size(); i++) {
-            if (i > 0) {
-                writer.write(',');
+            String field = fields.get(i);
+            if (!field.equals(above[i])) {
+                above[i] = field;
+                written[i] = quoted(inert(field));
             }
-            writer.write(quoted(inert(fields.get(i))));
+            line.append(i > 0 ? "," : "").append(written[i]);
         }
-        writer.write(LINE_END);
+        writer.append(line.append(LINE_END));
     }
 
     /** A number in full precision; "" for one that was not observed. */
@@ -82,5 +93,15 @@ public final class CsvWriter implements Closeable {
     @Override
     public void close() throws IOException {
         writer.close();
+    }
+
+    /** The usual level makes series a seventh smaller, and takes twice as long. */
+    private static final class QuickGzip extends GZIPOutputStream {
+        private static final int LEVEL = 3;
+
+        QuickGzip(OutputStream stream) throws IOException {
+            super(stream, 1 << 16);
+            def.setLevel(LEVEL);
+        }
     }
 }

@@ -29,6 +29,17 @@ final class CsvWriterTest {
     }
 
     @Test
+    void aRowIsWrittenTheSameWhateverStandsAboveIt() throws IOException {
+        StringWriter text = new StringWriter();
+        try (CsvWriter csv = new CsvWriter(text, List.of("a", "b"))) {
+            csv.row(List.of("=1", "x,y"));
+            csv.row(List.of("=1", "a"));
+            csv.row(List.of("x,y", "a"));
+        }
+        assertEquals("a,b\r\n'=1,\"x,y\"\r\n'=1,a\r\n\"x,y\",a\r\n", text.toString());
+    }
+
+    @Test
     void theApostropheIsWithinTheQuotes() throws IOException {
         assertEquals("\"'=F(\"\"a\"\",1)\"\r\n", written("=F(\"a\",1)"));
     }
