@@ -54,6 +54,11 @@ final class FoundFile {
      * @return SHA-256 of the trace of what is written
      */
     private static String replace(Terminal terminal, Failing least, String scenario, Path file) throws IOException {
+        for (String changed : FoundScenario.changedFiles(least)) {
+            terminal.err()
+                    .println("warning: " + changed + " was changed meanwhile; " + file
+                            + " was found with what was in it" + " before, and may fail only with that");
+        }
         if (!Files.isRegularFile(file)) {
             return FoundScenario.write(least, scenario, file);
         }

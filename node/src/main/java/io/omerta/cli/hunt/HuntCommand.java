@@ -132,17 +132,11 @@ public final class HuntCommand implements Callable<Integer> {
         long sinceNanos = ProcessorTime.nanos();
         Budget budget = new Budget(runs, time.toNanos(), ProcessorTime::nanos, token);
         AtomicBoolean judged = new AtomicBoolean();
-        Hunt.Result result = Hunt.run(
-                scenario,
-                scenarioOptions.directory(),
-                new TreeSet<>(known),
-                new Trials(budget),
-                (draft, trial, covered) -> {
-                    judged.set(true);
-                    tries.add(variant, draft, trial);
-                    progress.update(
-                            () -> "run " + budget.runs() + ", came by " + covered + " transitions and kinds of faults");
-                });
+        Hunt.Result result = Hunt.run(scenario, new TreeSet<>(known), new Trials(budget), (draft, trial, covered) -> {
+            judged.set(true);
+            tries.add(variant, draft, trial);
+            progress.update(() -> "run " + budget.runs() + ", came by " + covered + " transitions and kinds of faults");
+        });
         if (!judged.get() && !token.isCancelled()) {
             undecided = true;
             progress.println((variant.isEmpty() ? scenario.name() : variant)

@@ -73,7 +73,6 @@ public final class MinimizeCommand implements Callable<Integer> {
         if (run != null) {
             scenarioOptions.requireOfRun(scenario);
         }
-        Path directory = run == null ? scenarioOptions.directory() : run.scenarioDirectory();
         UnmeasuredMetric.refuseProperties(scenario, property == null ? List.of() : List.of(property), "--property");
         foundFile.refuseTaken(false);
         List<String> variants = variants(scenario);
@@ -85,8 +84,7 @@ public final class MinimizeCommand implements Callable<Integer> {
             for (String variant : variants) {
                 Scenario each = scenario.variant(variant);
                 progress.update(() -> "looking for a run that fails");
-                Failing failing =
-                        FirstFailure.of(each, directory, property, met.getOrDefault(variant, Set.of()), trials);
+                Failing failing = FirstFailure.of(each, property, met.getOrDefault(variant, Set.of()), trials);
                 if (failing != null) {
                     progress.println(failing.violation().id() + " is violated with seed "
                             + failing.draft().value("seed") + (variant.isEmpty() ? "" : " in variant " + variant));

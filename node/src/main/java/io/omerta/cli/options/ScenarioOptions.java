@@ -5,6 +5,7 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.Warnings;
@@ -57,6 +58,8 @@ public final class ScenarioOptions {
     @Option(names = "--variant", paramLabel = "NAME", description = "Take this variant of the scenario alone.")
     private @Nullable String variant;
 
+    private @Nullable ScenarioFolder folder;
+
     /**
      * For a command that passes over a sweep.
      *
@@ -82,7 +85,7 @@ public final class ScenarioOptions {
     }
 
     /**
-     * With further changes, as {@code --set} takes them.
+     * With further changes, as {@code --set} takes them, and with all files as they were first read.
      *
      * @throws InvalidInputException if the file, a change or the variant is not valid
      */
@@ -90,7 +93,15 @@ public final class ScenarioOptions {
         return load(further, false, new LostChanges());
     }
 
+    private ScenarioFolder folder() {
+        if (folder == null) {
+            folder = ScenarioFolder.around(file);
+        }
+        return folder;
+    }
+
     private Scenario loadAndWarn(boolean pointsOnDemand, LostChanges lost) {
+        folder = null; // a new command begins
         Scenario scenario = load(List.of(), pointsOnDemand, lost);
         warn(lost.sentences(variant()));
         return scenario;
@@ -108,7 +119,7 @@ public final class ScenarioOptions {
         }
         List<String> changed = overrides();
         changed.addAll(further);
-        Scenario scenario = ScenarioLoader.load(file, changed, pointsOnDemand, lost);
+        Scenario scenario = ScenarioLoader.load(file, folder(), changed, pointsOnDemand, lost);
         if (variant == null) {
             return scenario;
         }
@@ -127,7 +138,7 @@ public final class ScenarioOptions {
             return chosen.alone();
         }
         changed.addAll(own);
-        return ScenarioLoader.load(file, changed, pointsOnDemand)
+        return ScenarioLoader.load(file, folder(), changed, pointsOnDemand, new LostChanges())
                 .variants()
                 .get(index)
                 .alone();
@@ -166,11 +177,6 @@ public final class ScenarioOptions {
         return file;
     }
 
-    /** Files that the scenario names are found relative to it. */
-    public Path directory() {
-        return file.resolveSibling("");
-    }
-
     /** Name of the chosen variant, or "". */
     public String variant() {
         return variant == null ? "" : variant;
@@ -196,8 +202,8 @@ public final class ScenarioOptions {
     private String fromScenario(Path plugin) {
         Path whole = plugin.toAbsolutePath();
         try {
-            Path way = directory().toAbsolutePath().normalize().relativize(whole.normalize());
-            if (Files.isSameFile(directory().resolve(way).toRealPath(), whole)) { // a link may lead elsewhere
+            Path way = folder().path().toAbsolutePath().normalize().relativize(whole.normalize());
+            if (Files.isSameFile(folder().path().resolve(way).toRealPath(), whole)) { // a link may lead elsewhere
                 return way.toString().isEmpty() ? "." : way.toString();
             }
             return whole.toString();

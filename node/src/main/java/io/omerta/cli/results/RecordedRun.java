@@ -36,12 +36,10 @@ import org.jspecify.annotations.Nullable;
  * A run that was recorded in a directory, ready to be run again.
  *
  * @param directory the run directory
- * @param scenarioDirectory where the files are that the scenario names: the run directory, which keeps them; for runs recorded
- *     by programs that did not, the folder of the scenario file
  * @param scenario the scenario as it was run
  * @param recorded what is known of its traces
  */
-public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scenario, TraceFile.Content recorded) {
+public record RecordedRun(Path directory, Scenario scenario, TraceFile.Content recorded) {
     /** Answers that were recorded are all there is: nobody is asked twice. */
     private static final List<String> FROM_RECORDINGS = List.of("agents.conversations.mode=replay");
 
@@ -53,6 +51,7 @@ public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scena
     public static RecordedRun open(Path directory) {
         TraceFile.Content recorded = TraceFile.read(directory);
         Path file = directory.resolve("scenario.resolved.yaml");
+        // Programs that kept no copies of its files have left them beside the scenario.
         boolean keepsFiles = Files.isDirectory(directory.resolve(RunDirectory.INPUTS));
         Path home = keepsFiles ? directory : Path.of(recorded.scenarioFile()).resolveSibling("");
         try {
@@ -63,7 +62,7 @@ public record RecordedRun(Path directory, Path scenarioDirectory, Scenario scena
                 changes.addAll(FROM_RECORDINGS);
                 scenario = ScenarioLoader.loadText(file.toString(), text, home, changes);
             }
-            return new RecordedRun(directory, home, scenario, recorded);
+            return new RecordedRun(directory, scenario, recorded);
         } catch (NoSuchFileException e) {
             throw new InvalidInputException(
                     directory + " is damaged: it has no " + file.getFileName() + "; run the scenario again", e);

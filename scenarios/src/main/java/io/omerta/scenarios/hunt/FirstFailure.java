@@ -6,7 +6,6 @@ import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.random.RandomStreams;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +35,11 @@ public final class FirstFailure {
      * Runs replications until one fails.
      *
      * @param scenario without variants
-     * @param directory that its files are found relative to
      * @param property the one that is to be violated, or null for any
      * @return null if none fails within the budget
      */
-    public static @Nullable Failing of(Scenario scenario, Path directory, @Nullable String property, Trials trials) {
-        return of(scenario, directory, property, Set.of(), trials);
+    public static @Nullable Failing of(Scenario scenario, @Nullable String property, Trials trials) {
+        return of(scenario, property, Set.of(), trials);
     }
 
     /**
@@ -49,8 +47,7 @@ public final class FirstFailure {
      *
      * @param met their ids; a replication that is beyond what is expected on average is no failure then
      */
-    public static @Nullable Failing of(
-            Scenario scenario, Path directory, @Nullable String property, Set<String> met, Trials trials) {
+    public static @Nullable Failing of(Scenario scenario, @Nullable String property, Set<String> met, Trials trials) {
         Predicate<String> wanted = property == null
                 ? id -> met.stream().map(FirstFailure::named).noneMatch(id::equals)
                 : named(property)::equals;
@@ -58,7 +55,7 @@ public final class FirstFailure {
         Map<String, Failing> inAll = new LinkedHashMap<>();
         for (int replication = 0; replication < scenario.replications(); replication++) {
             long seed = RandomStreams.replicationSeed(scenario.seed(), replication);
-            ScenarioDraft draft = alone(scenario.of(seed), directory).with("seed", Long.toString(seed));
+            ScenarioDraft draft = alone(scenario.of(seed)).with("seed", Long.toString(seed));
             Trial trial = trials.run(draft, Long.MAX_VALUE);
             if (trial == null) {
                 if (trials.budget().isSpent()) {
@@ -98,9 +95,8 @@ public final class FirstFailure {
     }
 
     /** One replication of a scenario, with all that it is made of and expects. */
-    static ScenarioDraft alone(Scenario scenario, Path directory) {
-        ScenarioDraft draft =
-                ScenarioDraft.of(scenario.resolvedYaml(), directory).with("replications", "1");
+    static ScenarioDraft alone(Scenario scenario) {
+        ScenarioDraft draft = ScenarioDraft.of(scenario).with("replications", "1");
         for (int i = draft.length("expect") - 1; i >= 0; i--) {
             String place = "expect[" + i + "]";
             String own = draft.value(place + ".id");

@@ -4,7 +4,9 @@ import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.ShippedFiles;
+import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
+import io.omerta.scenarios.run.RunInputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +38,8 @@ public final class FoundScenario {
     }
 
     /**
-     * Writes it, and runs what was written. Files that it names are named from its new place.
+     * Writes it, and runs what was written. Files that it names are named from its new place. If one of them has {@linkplain
+     * #changedFiles changed}, it is run with what they held before.
      *
      * @param name of the scenario that it was found in
      * @return SHA-256 of the run's trace
@@ -54,7 +57,9 @@ public final class FoundScenario {
                                 + failing.violation().measured()))
                 .text();
         Files.writeString(file, text);
-        Trial again = Trial.of(ScenarioLoader.load(file, List.of()), Long.MAX_VALUE, () -> false);
+        Scenario written =
+                changedFiles(failing).isEmpty() ? ScenarioLoader.load(file, List.of()) : loaded(failing.draft());
+        Trial again = Trial.of(written, Long.MAX_VALUE, () -> false);
         if (again == null || again.of(failing.violation().id()) == null) {
             throw new IllegalStateException(
                     file + " does not violate " + failing.violation().id() + " again");
@@ -62,11 +67,20 @@ public final class FoundScenario {
         return again.trace();
     }
 
+    /** Files that it names and that are no longer what it was found with. */
+    public static List<String> changedFiles(Failing failing) {
+        return RunInputs.changedSince(loaded(failing.draft()));
+    }
+
+    private static Scenario loaded(ScenarioDraft draft) {
+        return Objects.requireNonNull(draft.load(), "it has been run");
+    }
+
     /** Where the files of a scenario are, seen from another folder. */
     private static Map<String, String> pathsFrom(Path folder, ScenarioDraft draft) {
         Path before = draft.directory().toAbsolutePath().normalize();
         Map<String, String> paths = new TreeMap<>();
-        for (InputFile file : ShippedFiles.others(Objects.requireNonNull(draft.load(), "it has been run"))) {
+        for (InputFile file : ShippedFiles.others(loaded(draft))) {
             String way = folder.relativize(before.resolve(file.path())).toString();
             paths.put(file.path(), way.isEmpty() ? "." : way);
         }

@@ -13,7 +13,6 @@ import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.Coverage;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,11 +119,10 @@ public final class Hunt implements Experiment {
      * Hunts.
      *
      * @param scenario without variants, about nodes
-     * @param directory that its files are found relative to
      * @param known properties whose violation is nothing new
      */
-    public static Result run(Scenario scenario, Path directory, Set<String> known, Trials trials, Watcher watcher) {
-        ScenarioDraft draft = FirstFailure.alone(scenario, directory);
+    public static Result run(Scenario scenario, Set<String> known, Trials trials, Watcher watcher) {
+        ScenarioDraft draft = FirstFailure.alone(scenario);
         Scenario alone = draft.load();
         Moments moments = new Moments();
         Trial undisturbed = trials.run(draft, Long.MAX_VALUE, moments);

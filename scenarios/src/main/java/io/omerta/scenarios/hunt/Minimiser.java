@@ -195,8 +195,7 @@ public final class Minimiser {
     private void normalise() {
         Scenario whole = least.draft().load();
         if (whole != null) {
-            ScenarioDraft draft =
-                    ScenarioDraft.of(whole.resolvedYaml(), least.draft().directory());
+            ScenarioDraft draft = ScenarioDraft.of(whole);
             least = new Failing(draft, least.violation(), least.events());
         }
     }

@@ -5,7 +5,6 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Swarm;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.random.RandomStreams;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,12 +14,11 @@ import java.util.Map;
 /**
  * Draws scenarios from the text of one.
  *
- * @param text of the whole scenario
- * @param directory that its files are found relative to
+ * @param whole the scenario without its swarm
  * @param omit lists of which any element may be missing
  * @param vary settings with their values
  */
-record DrawnScenarios(String text, Path directory, List<String> omit, List<Sweep.Axis> vary) implements Swarm {
+record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> vary) implements Swarm {
     private static final String PURPOSE = "swarm.";
 
     DrawnScenarios {
@@ -47,20 +45,18 @@ record DrawnScenarios(String text, Path directory, List<String> omit, List<Sweep
 
     /** Values are put in while nothing is missing: a key names an element by its place in the whole list. */
     private ScenarioDraft varied(long seed) {
-        return ScenarioDraft.of(text, directory)
-                .without(ScenarioSchema.SWARM_KEY)
-                .with(values(seed));
+        return whole.with(values(seed));
     }
 
     @Override
     public List<String> choices(long seed) {
-        ScenarioDraft whole = varied(seed);
+        ScenarioDraft varied = varied(seed);
         List<String> choices = new ArrayList<>();
         for (String list : omit) {
             List<String> in = new ArrayList<>();
-            for (int i = 0; i < whole.length(list); i++) {
+            for (int i = 0; i < varied.length(list); i++) {
                 if (isIn(seed, list, i)) {
-                    in.add(name(whole, list + "[" + i + "]"));
+                    in.add(name(varied, list + "[" + i + "]"));
                 }
             }
             choices.add(list + ": " + (in.isEmpty() ? "none" : String.join(", ", in)));

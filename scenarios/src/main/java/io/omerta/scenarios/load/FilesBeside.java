@@ -5,6 +5,7 @@ import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.sim.schema.NamedFiles;
 import io.omerta.sim.schema.Reading;
 import io.omerta.sim.schema.text.Source;
@@ -20,18 +21,39 @@ import org.jspecify.annotations.Nullable;
 /**
  * The files that a scenario names, found relative to it.
  *
- * @param directory the scenario's
+ * @param folder the scenario's
  * @param inputs every file read so far, this method's among them
  */
-record FilesBeside(Path directory, Set<InputFile> inputs) implements NamedFiles {
+record FilesBeside(ScenarioFolder folder, Set<InputFile> inputs) implements NamedFiles {
     FilesBeside(Path directory) {
-        this(directory, new LinkedHashSet<>());
+        this(new ScenarioFolder(directory));
+    }
+
+    FilesBeside(ScenarioFolder folder) {
+        this(folder, new LinkedHashSet<>());
+    }
+
+    Path directory() {
+        return folder.path();
     }
 
     @Override
     public @Nullable String read(String path, Wanted wanted, Span span, Reading reading) {
+        return read(path, false, wanted, span, reading);
+    }
+
+    @Override
+    public @Nullable String readGrowing(String path, Wanted wanted, Span span, Reading reading) {
+        return read(path, true, wanted, span, reading);
+    }
+
+    private @Nullable String read(String path, boolean grows, Wanted wanted, Span span, Reading reading) {
         try {
-            TextFile file = TextFile.read(directory.resolve(path), wanted.kind(), wanted.longestBytes());
+            Path place = directory().resolve(path);
+            ScenarioFolder.Reader<byte[], TextFile.Unreadable> disk =
+                    () -> TextFile.bytes(place, wanted.kind(), wanted.longestBytes());
+            TextFile file =
+                    TextFile.decode(place, grows ? folder.contentNow(place, disk) : folder.content(place, disk));
             inputs.add(new InputFile(path, file.sha256()));
             return file.text();
         } catch (TextFile.Unreadable e) {
@@ -43,8 +65,8 @@ record FilesBeside(Path directory, Set<InputFile> inputs) implements NamedFiles 
     }
 
     @Override
-    public String shipped(String folder, String name) {
-        return TextFile.resource(Scenario.class, "/io/omerta/scenarios/" + folder + "/" + name + ".yaml")
+    public String shipped(String kind, String name) {
+        return TextFile.resource(Scenario.class, "/io/omerta/scenarios/" + kind + "/" + name + ".yaml")
                 .text();
     }
 
@@ -56,9 +78,9 @@ record FilesBeside(Path directory, Set<InputFile> inputs) implements NamedFiles 
     @Override
     public boolean exists(String path) {
         try {
-            Path file = directory.resolve(path);
+            Path file = directory().resolve(path);
             // What may not be read counts as there: reading it is refused, and nothing is told about it.
-            return Confinement.againstReading(file).isPresent() || Files.exists(file);
+            return folder.hasRead(file) || Confinement.againstReading(file).isPresent() || Files.exists(file);
         } catch (InvalidPathException e) {
             return false;
         }
@@ -66,7 +88,7 @@ record FilesBeside(Path directory, Set<InputFile> inputs) implements NamedFiles 
 
     @Override
     public String place(String path) {
-        return directory.resolve(path).toString();
+        return directory().resolve(path).toString();
     }
 
     @Override

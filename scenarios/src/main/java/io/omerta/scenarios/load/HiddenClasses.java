@@ -24,20 +24,20 @@ final class HiddenClasses {
     private record Owned(Path plugin, String sha256) {}
 
     /**
-     * @param classes its jar or folder of classes, which is another for sources
+     * @param classes its jar, or a folder with its classes
      * @throws InvalidInputException if one of them is hidden
      */
-    void refuse(Path plugin, Path classes) throws IOException {
+    void refuse(Path plugin, Path classes, boolean isSources) throws IOException {
         if (Files.isDirectory(classes)) {
-            refuse(plugin, classes, !plugin.equals(classes));
+            refuseIn(plugin, classes, isSources);
             return;
         }
         try (FileSystem jar = FileSystems.newFileSystem(classes)) {
-            refuse(plugin, jar.getPath("/"), false);
+            refuseIn(plugin, jar.getPath("/"), false);
         }
     }
 
-    private void refuse(Path plugin, Path root, boolean isSources) throws IOException {
+    private void refuseIn(Path plugin, Path root, boolean isSources) throws IOException {
         for (String name : isSources ? PluginSources.classNames(root) : registered(root)) {
             String file = name.replace('.', '/') + ".class";
             if (!Files.isRegularFile(root.resolve(file))) {

@@ -17,7 +17,6 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -41,10 +40,6 @@ final class PluginSources {
 
     private PluginSources() {}
 
-    static boolean isSource(Path path) throws IOException {
-        return sources(path).stream().anyMatch(PluginFolder::isSource);
-    }
-
     private static List<Path> sources(Path path) throws IOException {
         return Files.isDirectory(path) ? PluginFolder.files(path) : List.of(path);
     }
@@ -61,8 +56,7 @@ final class PluginSources {
             throw new InvalidInputException("this Java cannot compile; use a JDK, or give a jar");
         }
         try {
-            Path classes = Files.createTempDirectory("omerta-plugin-");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(classes)));
+            Path classes = TemporaryFolder.create();
             DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
             try (StandardJavaFileManager files =
                     compiler.getStandardFileManager(problems, Locale.ROOT, StandardCharsets.UTF_8)) {
@@ -133,15 +127,6 @@ final class PluginSources {
             }
         } catch (ClassNotFoundException | LinkageError e) {
             throw new InvalidInputException("cannot load what was compiled: " + e, e);
-        }
-    }
-
-    private static void delete(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder())
-                    .forEach(file -> file.toFile().delete());
-        } catch (IOException | UncheckedIOException e) {
-            // The system empties its folder for temporary files.
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.omerta.scenarios.load;
 
 import io.omerta.scenarios.load.yaml.Confinement;
-import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario.InputFile;
 import io.omerta.sim.network.workload.WorkloadKinds;
@@ -50,6 +49,7 @@ final class Plugins {
             return Extensions.shipped(); // what is no list is reported with the other keys
         }
         List<InputFile> jars = new ArrayList<>();
+        List<PluginContent> contents = new ArrayList<>();
         for (YamlNode item : list.items()) {
             if (item instanceof YamlNode.Scalar scalar && scalar.isText()) {
                 try {
@@ -59,14 +59,18 @@ final class Plugins {
                         problems.add(item.span(), "the plug-in \"" + scalar.text() + "\" is not run", refusal.get());
                         continue;
                     }
-                    String hash = sha256(path);
-                    String wrong = PluginSources.isSource(path) ? "" : wrong(path);
+                    boolean isChecked =
+                            files.folder().hasRead(path) || files.folder().hasListed(path);
+                    PluginContent content = new PluginContent(path, files.folder());
+                    String hash = content.sha256();
+                    String wrong = isChecked || content.isSource() ? "" : wrong(path);
                     if (!wrong.isEmpty()) {
                         problems.add(item.span(), "the plug-in \"" + scalar.text() + "\" " + wrong, "");
                         continue;
                     }
                     files.inputs().add(new InputFile(scalar.text(), hash));
                     jars.add(new InputFile(path.toAbsolutePath().toString(), hash));
+                    contents.add(content);
                 } catch (IOException | InvalidPathException e) {
                     problems.add(
                             item.span(), "there is no plug-in \"" + scalar.text() + "\"", hint(files, scalar.text()));
@@ -74,7 +78,7 @@ final class Plugins {
             }
         }
         try {
-            return jars.isEmpty() ? Extensions.shipped() : extensions(jars);
+            return jars.isEmpty() ? Extensions.shipped() : extensions(jars, contents);
         } catch (InvalidInputException unusable) {
             problems.add(entry.value().span(), String.valueOf(unusable.getMessage()), "");
             return Extensions.shipped();
@@ -104,31 +108,43 @@ final class Plugins {
     }
 
     @SuppressWarnings("resource") // its classes are in use for as long as anything was made of them
-    private static Extensions extensions(List<InputFile> jars) {
+    private static Extensions extensions(List<InputFile> jars, List<PluginContent> contents) {
         synchronized (KNOWN) {
             Extensions known = KNOWN.get(jars);
             if (known == null) {
-                known = new Extensions(new URLClassLoader(urls(jars), Plugins.class.getClassLoader()));
+                known = new Extensions(new URLClassLoader(urls(contents), Plugins.class.getClassLoader()));
                 KNOWN.put(List.copyOf(jars), known);
             }
             return known;
         }
     }
 
-    private static URL[] urls(List<InputFile> jars) {
+    private static URL[] urls(List<PluginContent> plugins) {
         HiddenClasses hidden = new HiddenClasses();
         List<URL> urls = new ArrayList<>();
         try {
-            for (InputFile jar : jars) {
-                Path path = Path.of(jar.path());
-                Path classes = PluginSources.isSource(path) ? PluginSources.compile(path) : path;
-                hidden.refuse(path, classes);
+            for (PluginContent plugin : plugins) {
+                Path classes = classes(plugin);
+                hidden.refuse(plugin.path().toAbsolutePath(), classes, plugin.isSource());
                 urls.add(classes.toUri().toURL());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return urls.toArray(URL[]::new);
+    }
+
+    /** Classes are loaded when they are first needed: of a folder they are copied, since it may be built anew meanwhile. */
+    private static Path classes(PluginContent plugin) throws IOException {
+        if (plugin.isSource()) {
+            return PluginSources.compile(plugin.path().toAbsolutePath());
+        }
+        if (!plugin.isFolder()) {
+            return plugin.path().toAbsolutePath();
+        }
+        Path copy = TemporaryFolder.create();
+        plugin.copyTo(copy);
+        return copy;
     }
 
     /** Why a jar or a folder of classes can add nothing; empty if it can. */
@@ -148,21 +164,6 @@ final class Plugins {
                 ? ""
                 : "names no class that adds anything: it needs a file " + services + WorkloadKinds.class.getName()
                         + " or another of that kind, with the name of the class";
-    }
-
-    /** Of a jar its hash; of a folder that of the names and hashes of its files. */
-    private static String sha256(Path path) throws IOException {
-        if (!Files.isDirectory(path)) {
-            return TextFile.sha256(Files.readAllBytes(path));
-        }
-        StringBuilder all = new StringBuilder();
-        for (Path file : PluginFolder.files(path)) {
-            all.append(path.relativize(file).toString().replace('\\', '/'))
-                    .append(' ')
-                    .append(TextFile.sha256(Files.readAllBytes(file)))
-                    .append('\n');
-        }
-        return TextFile.ofText(all.toString()).sha256();
     }
 
     private static String hint(FilesBeside files, String path) {

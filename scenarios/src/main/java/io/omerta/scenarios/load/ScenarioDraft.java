@@ -3,6 +3,7 @@ package io.omerta.scenarios.load;
 import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.sim.schema.text.Problems;
 import io.omerta.sim.schema.text.Resolved;
 import io.omerta.sim.schema.text.Source;
@@ -28,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioDraft {
     private static final Source SOURCE = Source.argument("");
 
-    private final Path directory;
+    private final ScenarioFolder folder;
     private final YamlNode root;
 
-    private ScenarioDraft(Path directory, YamlNode root) {
-        this.directory = directory;
+    private ScenarioDraft(ScenarioFolder folder, YamlNode root) {
+        this.folder = folder;
         this.root = root;
     }
 
@@ -44,7 +45,16 @@ public final class ScenarioDraft {
      * @throws InvalidInputException if it is no YAML
      */
     public static ScenarioDraft of(String text, Path directory) {
-        return new ScenarioDraft(directory, read(text));
+        return of(text, new ScenarioFolder(directory));
+    }
+
+    /** The draft of a scenario, with its files as they were when it was read. */
+    public static ScenarioDraft of(Scenario scenario) {
+        return of(scenario.resolvedYaml(), scenario.folder());
+    }
+
+    static ScenarioDraft of(String text, ScenarioFolder folder) {
+        return new ScenarioDraft(folder, read(text));
     }
 
     private static YamlNode read(String text) {
@@ -55,7 +65,7 @@ public final class ScenarioDraft {
     }
 
     public Path directory() {
-        return directory;
+        return folder.path();
     }
 
     /** Elements of the list at a place; 0 if there is none. */
@@ -125,8 +135,7 @@ public final class ScenarioDraft {
 
     /** Without what stands at a place. */
     public ScenarioDraft without(String place) {
-        return new ScenarioDraft(
-                directory, Objects.requireNonNull(Place.of(place).changed(root, any -> null)));
+        return new ScenarioDraft(folder, Objects.requireNonNull(Place.of(place).changed(root, any -> null)));
     }
 
     /** Without some successive elements of a list. */
@@ -136,7 +145,7 @@ public final class ScenarioDraft {
             items.subList(from, to).clear();
             return new Sequence(node.span(), items);
         });
-        return new ScenarioDraft(directory, Objects.requireNonNull(changed));
+        return new ScenarioDraft(folder, Objects.requireNonNull(changed));
     }
 
     /**
@@ -159,7 +168,7 @@ public final class ScenarioDraft {
             changed = change.apply(changed, problems);
         }
         Refusal.ofAny(problems);
-        return new ScenarioDraft(directory, changed);
+        return new ScenarioDraft(folder, changed);
     }
 
     /**
@@ -176,7 +185,7 @@ public final class ScenarioDraft {
             items.add(read(yaml));
             return new Sequence(node.span(), items);
         });
-        return new ScenarioDraft(directory, Objects.requireNonNull(changed));
+        return new ScenarioDraft(folder, Objects.requireNonNull(changed));
     }
 
     /** With each text that is one of some words replaced by another. */
@@ -207,7 +216,7 @@ public final class ScenarioDraft {
 
     /** @param texts gives null for what stays */
     private ScenarioDraft replacing(Function<Scalar, @Nullable String> texts) {
-        return new ScenarioDraft(directory, replaced(root, texts));
+        return new ScenarioDraft(folder, replaced(root, texts));
     }
 
     private static YamlNode replaced(YamlNode node, Function<Scalar, @Nullable String> texts) {
@@ -232,7 +241,7 @@ public final class ScenarioDraft {
     /** The scenario, or null if the draft is none that is valid. */
     public @Nullable Scenario load() {
         try {
-            return ScenarioLoader.loadText("draft", root.asYaml(), directory, List.of());
+            return ScenarioLoader.loadText("draft", root.asYaml(), folder, List.of());
         } catch (InvalidInputException invalid) {
             return null;
         }
@@ -255,6 +264,18 @@ public final class ScenarioDraft {
         }
         Scalar scalar = (Scalar) node;
         return scalar.isText() ? Resolved.text(scalar.text()) : new Resolved.Value(scalar.asYaml());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ScenarioDraft draft
+                && folder.equals(draft.folder)
+                && toString().equals(draft.toString());
+    }
+
+    @Override
+    public int hashCode() {
+        return toString().hashCode();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.PointsOnDemand;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Sensitivity;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
@@ -38,7 +39,7 @@ public final class ScenarioLoader {
     private static final List<String> FIXED_IN_VARIANTS =
             List.of("schema_version", "name", "plugins", "variants", "sweep", Variant.ALONE_KEY);
 
-    private final Path directory;
+    private final ScenarioFolder folder;
     private final Problems problems = new Problems();
     private final Set<InputFile> inputs = new LinkedHashSet<>();
     private Extensions extensions = Extensions.shipped();
@@ -48,12 +49,12 @@ public final class ScenarioLoader {
 
     private final LostChanges lost;
 
-    private ScenarioLoader(Path directory, boolean pointsOnDemand) {
-        this(directory, pointsOnDemand, new LostChanges());
+    private ScenarioLoader(ScenarioFolder folder, boolean pointsOnDemand) {
+        this(folder, pointsOnDemand, new LostChanges());
     }
 
-    private ScenarioLoader(Path directory, boolean pointsOnDemand, LostChanges lost) {
-        this.directory = directory;
+    private ScenarioLoader(ScenarioFolder folder, boolean pointsOnDemand, LostChanges lost) {
+        this.folder = folder;
         this.lost = lost;
         this.pointsOnDemand = pointsOnDemand;
     }
@@ -86,15 +87,23 @@ public final class ScenarioLoader {
      * @param lost is told of them
      */
     public static Scenario load(Path file, List<String> overrides, boolean pointsOnDemand, LostChanges lost) {
+        return load(file, ScenarioFolder.around(file), overrides, pointsOnDemand, lost);
+    }
+
+    /**
+     * The same for one who reads a scenario several times.
+     *
+     * @param folder around the file, and the same each time: what is saved meanwhile has no effect
+     */
+    public static Scenario load(
+            Path file, ScenarioFolder folder, List<String> overrides, boolean pointsOnDemand, LostChanges lost) {
         TextFile text;
         try {
-            text = TextFile.scenario(file);
+            text = TextFile.decode(file, folder.content(file, () -> TextFile.scenarioBytes(file)));
         } catch (TextFile.Unreadable e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
-        Path parent = file.getParent();
-        return new ScenarioLoader(parent == null ? Path.of("") : parent, pointsOnDemand, lost)
-                .read(file.toString(), text, overrides);
+        return new ScenarioLoader(folder, pointsOnDemand, lost).read(file.toString(), text, overrides);
     }
 
     /**
@@ -107,7 +116,11 @@ public final class ScenarioLoader {
      * @throws InvalidInputException with every problem of the text, in order of position
      */
     public static Scenario loadText(String name, String text, Path directory, List<String> overrides) {
-        return new ScenarioLoader(directory, false).read(name, TextFile.ofText(text), overrides);
+        return loadText(name, text, new ScenarioFolder(directory), overrides);
+    }
+
+    static Scenario loadText(String name, String text, ScenarioFolder folder, List<String> overrides) {
+        return new ScenarioLoader(folder, false).read(name, TextFile.ofText(text), overrides);
     }
 
     private Scenario read(String path, TextFile file, List<String> overrides) {
@@ -126,7 +139,7 @@ public final class ScenarioLoader {
                 tree = override.apply(override.adds() ? withDefault(tree, override) : tree, problems);
             }
         }
-        extensions = Plugins.of(tree, new FilesBeside(directory, inputs), problems);
+        extensions = Plugins.of(tree, new FilesBeside(folder, inputs), problems);
         SchemaNode.Bound<Fields> base = readTree(tree, problems);
         if (base == null) {
             Refusal.ofAny(problems);
@@ -159,7 +172,7 @@ public final class ScenarioLoader {
         }
         Refusal.ofAny(problems);
         return ScenarioSchema.assemble(
-                fields, null, variants, sweep, base.resolved().print(), directory, List.copyOf(inputs));
+                fields, null, variants, sweep, base.resolved().print(), folder, List.copyOf(inputs));
     }
 
     /** The tree with the default of a key written out, so that what is added to it does not take its place. */
@@ -169,8 +182,8 @@ public final class ScenarioLoader {
             return tree; // lists at the top are empty unless they are given
         }
         Problems ignored = new Problems();
-        ScenarioLoader trial = new ScenarioLoader(directory, true);
-        trial.extensions = Plugins.of(tree, new FilesBeside(directory), ignored);
+        ScenarioLoader trial = new ScenarioLoader(folder, true);
+        trial.extensions = Plugins.of(tree, new FilesBeside(folder), ignored);
         SchemaNode.Bound<Fields> bound = trial.readTree(tree, ignored);
         if (bound == null) {
             return tree;
@@ -216,12 +229,13 @@ public final class ScenarioLoader {
         List<InputFile> own = List.copyOf(inputs);
         return new Sweep(
                 List.of(), sensitivity, draft.metrics(), new PointsOnDemand(drafts.size(), point -> new ScenarioLoader(
-                                directory, true)
+                                folder, true)
                         .point(drafts.get(point), tree, own)));
     }
 
     private Variant point(ScenarioSchema.VariantDraft draft, YamlNode tree, List<InputFile> before) {
         inputs.addAll(before);
+        extensions = Plugins.of(tree, new FilesBeside(folder, inputs), problems);
         Variant point = variant(draft, tree, lost::inPoint);
         Refusal.ofAny(problems);
         return Objects.requireNonNull(point);
@@ -249,7 +263,7 @@ public final class ScenarioLoader {
                             "scenario",
                             "",
                             ScenarioSchema.version(tree),
-                            new FilesBeside(directory, inputs),
+                            new FilesBeside(folder, inputs),
                             extensions,
                             found,
                             names));
@@ -319,7 +333,7 @@ public final class ScenarioLoader {
                         List.of(),
                         null,
                         new Resolved.Fields(resolved).print(),
-                        directory,
+                        folder,
                         List.copyOf(inputs)));
     }
 

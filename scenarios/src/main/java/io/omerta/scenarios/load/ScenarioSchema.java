@@ -8,6 +8,7 @@ import io.omerta.scenarios.model.PublishedFigure;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
 import io.omerta.scenarios.model.Scenario.ReportOptions;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
@@ -37,7 +38,6 @@ import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import io.omerta.sim.study.ChartKinds;
 import io.omerta.sim.study.ChartRecipe;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -399,7 +399,7 @@ final class ScenarioSchema {
             List<Variant> variants,
             @Nullable Sweep sweep,
             String resolvedYaml,
-            Path directory,
+            ScenarioFolder folder,
             List<InputFile> inputs) {
         String variant = fields.isGiven(AS_VARIANT) ? fields.find(AS_VARIANT) : name;
         String title = fields.find(TITLE);
@@ -429,10 +429,11 @@ final class ScenarioSchema {
                 variants.isEmpty() ? null : comparison(fields, variants),
                 variants,
                 sweep,
-                swarm == null ? null : swarm.of(loadable, directory),
+                swarm == null ? null : swarm.of(loadable, folder),
                 fields.get(REPORT),
                 resolvedYaml,
-                inputs);
+                inputs,
+                folder);
     }
 
     private static @Nullable Attack attack(Fields fields, @Nullable String variant) {

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
@@ -8,7 +9,6 @@ import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
 import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,8 +16,8 @@ import java.util.List;
 final class SwarmSchema {
     /** A swarm as declared. */
     record Draft(List<String> omit, List<Sweep.Axis> vary, Span span) {
-        DrawnScenarios of(String text, Path directory) {
-            return new DrawnScenarios(text, directory, omit, vary);
+        DrawnScenarios of(String text, ScenarioFolder folder) {
+            return new DrawnScenarios(ScenarioDraft.of(text, folder).without(ScenarioSchema.SWARM_KEY), omit, vary);
         }
 
         /** The scenario with each option alone, to see that it is one. */

@@ -2,6 +2,7 @@ package io.omerta.scenarios.model;
 
 import io.omerta.sim.kernel.QueueKind;
 import io.omerta.sim.study.ChartRecipe;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param report what goes into the report
  * @param resolvedYaml this scenario as YAML with every default written out; loading it gives an equal scenario
  * @param inputs every file that was read, in the order of reading: the scenario first
+ * @param folder in which those files are found, and what they held
  */
 public record Scenario(
         int schemaVersion,
@@ -53,12 +55,65 @@ public record Scenario(
         @Nullable Swarm swarm,
         ReportOptions report,
         String resolvedYaml,
-        List<InputFile> inputs) {
+        List<InputFile> inputs,
+        ScenarioFolder folder) {
     public Scenario {
         expectations = List.copyOf(expectations);
         figures = List.copyOf(figures);
         variants = List.copyOf(variants);
         inputs = List.copyOf(inputs);
+    }
+
+    /** Of one whose files are found beside the first of its inputs. */
+    public Scenario(
+            int schemaVersion,
+            String name,
+            String title,
+            String description,
+            long seed,
+            int replications,
+            @Nullable Precision precision,
+            double confidence,
+            @Nullable Long durationNanos,
+            long warmUpNanos,
+            QueueKind queue,
+            Subject subject,
+            List<Expectation> expectations,
+            @Nullable Attack attack,
+            List<PublishedFigure> figures,
+            @Nullable Comparison comparison,
+            List<Variant> variants,
+            @Nullable Sweep sweep,
+            @Nullable Swarm swarm,
+            ReportOptions report,
+            String resolvedYaml,
+            List<InputFile> inputs) {
+        this(
+                schemaVersion,
+                name,
+                title,
+                description,
+                seed,
+                replications,
+                precision,
+                confidence,
+                durationNanos,
+                warmUpNanos,
+                queue,
+                subject,
+                expectations,
+                attack,
+                figures,
+                comparison,
+                variants,
+                sweep,
+                swarm,
+                report,
+                resolvedYaml,
+                inputs,
+                inputs.isEmpty()
+                        ? new ScenarioFolder(Path.of(""))
+                        : ScenarioFolder.around(Path.of(inputs.get(0).path())));
     }
 
     /** The same about something else; its text does not know. */
@@ -93,7 +148,8 @@ public record Scenario(
                 swarm,
                 report,
                 text,
-                inputs);
+                inputs,
+                folder);
     }
 
     /** The scenario of the variant of a name, or this one if it has none of that name. */

@@ -64,7 +64,7 @@ public final class RunDirectory {
      * Makes room for a run, before it starts, so that an unwritable folder is known before hours are spent.
      *
      * @param label what else decides the outcome, such as the program's commit and the variant that was chosen; or ""
-     * @throws InvalidInputException if the folder cannot be written, or a file that the scenario names has changed meanwhile
+     * @throws InvalidInputException if the folder cannot be written, or a cassette has changed meanwhile
      */
     public static RunDirectory prepare(Path out, Scenario scenario, String label) {
         return prepare(out, scenario.name(), seed(scenario), identity(scenario) + label, scenario);

@@ -1,12 +1,13 @@
 package io.omerta.scenarios.run;
 
-import io.omerta.scenarios.load.PluginFolder;
+import io.omerta.scenarios.load.PluginContent;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.load.yaml.InputBytes;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.agents.llm.Conversations;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * The files that a scenario names, kept in the folder of its run as they were when it began: the run can be repeated when they
  * have changed since, and where they have never been.
  */
-final class RunInputs {
+public final class RunInputs {
     /** Of the folder of a run, where the files are. */
     static final String FOLDER = "inputs";
 
@@ -36,7 +37,7 @@ final class RunInputs {
 
     private RunInputs(Scenario scenario, Path run) {
         this.scenario = scenario;
-        this.directory = Path.of(scenario.inputs().get(0).path()).resolveSibling("");
+        this.directory = scenario.folder().path();
         this.run = run;
     }
 
@@ -44,17 +45,18 @@ final class RunInputs {
      * Copies the files.
      *
      * @param run folder of the run, which exists
-     * @throws InvalidInputException if one has changed since the scenario was read
+     * @throws InvalidInputException if a cassette that is recorded to has changed since the scenario was read
      */
     static RunInputs keep(Scenario scenario, Path run) throws IOException {
         RunInputs inputs = new RunInputs(scenario, run);
         inputs.placeProtocols();
         for (InputFile file : ShippedFiles.others(scenario)) {
-            if (Files.isDirectory(inputs.directory.resolve(file.path()))) {
-                inputs.copyFolder(file.path());
+            PluginContent plugin = new PluginContent(inputs.directory.resolve(file.path()), scenario.folder());
+            if (plugin.isFolder()) {
+                plugin.copyTo(run.resolve(inputs.names.computeIfAbsent(file.path(), inputs::free)));
                 continue;
             }
-            byte[] content = inputs.read(file.path());
+            byte[] content = scenario.folder().content(plugin.path(), () -> inputs.read(file.path()));
             if (!TraceHash.sha256(content).equals(file.sha256())) {
                 throw new InvalidInputException(file.path() + " changed while the scenario was read; run it again");
             }
@@ -106,17 +108,6 @@ final class RunInputs {
         Files.write(copy, content);
     }
 
-    /** Of sources or classes that a scenario brings along. */
-    private void copyFolder(String name) throws IOException {
-        Path from = directory.resolve(name);
-        Path to = run.resolve(names.computeIfAbsent(name, this::free));
-        for (Path file : PluginFolder.files(from)) {
-            Path copy = to.resolve(from.relativize(file).toString());
-            Files.createDirectories(copy.resolveSibling(""));
-            Files.copy(file, copy);
-        }
-    }
-
     /** A name for a file that no other has: two folders may have one of the same name. */
     private String free(String name) {
         String last = String.valueOf(Path.of(name).getFileName());
@@ -164,20 +155,30 @@ final class RunInputs {
                         .text();
     }
 
-    /** Files that are no longer what the run has read. */
-    List<String> changedSince() {
-        Map<String, Path> cassettes = cassettes();
+    /** Files and folders that a scenario names and that are no longer what it has read. */
+    public static List<String> changedSince(Scenario scenario) {
+        RunInputs inputs = new RunInputs(scenario, Path.of(""));
+        Map<String, Path> cassettes = inputs.cassettes();
         return ShippedFiles.others(scenario).stream()
                 .filter(file -> !cassettes.containsKey(file.path()))
-                .filter(file -> !Files.isDirectory(directory.resolve(file.path())))
-                .filter(file -> {
-                    try {
-                        return !TraceHash.sha256(read(file.path())).equals(file.sha256());
-                    } catch (IOException | InvalidInputException gone) {
-                        return true;
-                    }
-                })
+                .filter(file -> !inputs.isAsRead(file))
                 .map(InputFile::path)
                 .toList();
+    }
+
+    private boolean isAsRead(InputFile file) {
+        Path path = directory.resolve(file.path());
+        try {
+            String now = Files.isDirectory(path)
+                    ? new PluginContent(path, new ScenarioFolder(directory)).sha256()
+                    : TraceHash.sha256(read(file.path()));
+            return now.equals(file.sha256());
+        } catch (IOException | InvalidInputException gone) {
+            return false;
+        }
+    }
+
+    List<String> changedSince() {
+        return changedSince(scenario);
     }
 }

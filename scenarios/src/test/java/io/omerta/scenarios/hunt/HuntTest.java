@@ -65,7 +65,7 @@ class HuntTest {
     }
 
     private static Hunt.Result hunt(Scenario scenario, int runs) {
-        return Hunt.run(scenario, Path.of(""), Set.of(), trials(runs), (draft, trial, covered) -> {});
+        return Hunt.run(scenario, Set.of(), trials(runs), (draft, trial, covered) -> {});
     }
 
     @Test
@@ -82,12 +82,25 @@ class HuntTest {
         Scenario scenario = ScenarioLoader.load(
                 Path.of("commit/hasty.yaml"), List.of("network.nodes=20000", "workload.sessions=2"));
 
-        Hunt.Result result =
-                Hunt.run(scenario, Path.of("commit"), Set.of(), trials(100), (draft, trial, covered) -> {});
+        Hunt.Result result = Hunt.run(scenario, Set.of(), trials(100), (draft, trial, covered) -> {});
 
         assertEquals(
                 "protocol.OneOutcome",
                 Objects.requireNonNull(result.failing()).violation().id());
+    }
+
+    @Test
+    void whatIsFoundIsWrittenThoughTheProtocolWasMendedMeanwhile(@TempDir Path folder) throws IOException {
+        Path protocol = Files.copy(Path.of("commit/hasty.omt"), folder.resolve("hasty.omt"));
+        Scenario scenario =
+                ScenarioLoader.load(Files.copy(Path.of("commit/hasty.yaml"), folder.resolve("hasty.yaml")), List.of());
+        Files.writeString(protocol, Files.readString(Path.of("commit/commit.omt")));
+
+        Failing found = Objects.requireNonNull(hunt(scenario, 100).failing());
+        FoundScenario.write(found, "hasty", folder.resolve("found.yaml"));
+
+        assertEquals("protocol.OneOutcome", found.violation().id());
+        assertEquals(List.of("hasty.omt"), FoundScenario.changedFiles(found));
     }
 
     @Test
@@ -105,7 +118,7 @@ class HuntTest {
         Path file = Files.copy(Path.of("commit/hasty.yaml"), folder.resolve("hasty.yaml"));
         Scenario scenario = ScenarioLoader.load(file, List.of("duration=2 d"));
 
-        Hunt.Result result = Hunt.run(scenario, folder, Set.of(), trials(100), (draft, trial, covered) -> {});
+        Hunt.Result result = Hunt.run(scenario, Set.of(), trials(100), (draft, trial, covered) -> {});
 
         assertEquals(
                 "protocol.OneOutcome",
@@ -199,9 +212,8 @@ class HuntTest {
                 .get(0)
                 .scenario();
 
-        Failing found =
-                Objects.requireNonNull(Hunt.run(weakened, hunts, Set.of(), trials(100), (draft, trial, covered) -> {})
-                        .failing());
+        Failing found = Objects.requireNonNull(Hunt.run(weakened, Set.of(), trials(100), (draft, trial, covered) -> {})
+                .failing());
         Failing least = Minimiser.minimise(found, trials(60), smaller -> {});
 
         assertTrue(least.draft().length("workload.attack.moves") > 0);
@@ -216,8 +228,8 @@ class HuntTest {
         assertEquals(11, variants.size());
         for (var variant : variants) {
             boolean isWhole = variant.name().equals("all-rules");
-            Hunt.Result result = Hunt.run(
-                    variant.scenario(), hunts, Set.of(), trials(isWhole ? 50 : 1_500), (draft, trial, covered) -> {});
+            Hunt.Result result =
+                    Hunt.run(variant.scenario(), Set.of(), trials(isWhole ? 50 : 1_500), (draft, trial, covered) -> {});
             assertEquals(isWhole, result.failing() == null, variant.name());
             assertEquals(Set.of(), result.anyway(), variant.name());
         }
@@ -302,9 +314,8 @@ class HuntTest {
                 List.of("expect=[{id: honest, metric: agents.lies, over: every, at_most: 0}]"));
         Scenario captured = coalition.variants().get(1).scenario();
 
-        Failing found =
-                Objects.requireNonNull(Hunt.run(captured, agents, Set.of(), trials(5), (draft, trial, covered) -> {})
-                        .failing());
+        Failing found = Objects.requireNonNull(Hunt.run(captured, Set.of(), trials(5), (draft, trial, covered) -> {})
+                .failing());
         Failing least = Minimiser.minimise(found, trials(20), smaller -> {});
         Path file = folder.resolve("found.yaml");
         FoundScenario.write(least, "coalition", file);
@@ -329,7 +340,7 @@ class HuntTest {
 
         assertTrue(Hunt.hasPrey(noisy));
         assertEquals("quiet", violated(hunt(noisy, 1).failing()));
-        assertEquals("quiet", violated(FirstFailure.of(noisy, Path.of(""), null, trials(1))));
+        assertEquals("quiet", violated(FirstFailure.of(noisy, null, trials(1))));
     }
 
     @ParameterizedTest
@@ -344,7 +355,7 @@ class HuntTest {
         UnmeasuredMetric.refuseProperties(attacked, List.of(property), "--property");
         assertTrue(Hunt.hasPrey(attacked));
         assertEquals(found, violated(hunt(attacked, 1).failing()));
-        assertEquals(found, violated(FirstFailure.of(attacked, Path.of(""), property, trials(1))));
+        assertEquals(found, violated(FirstFailure.of(attacked, property, trials(1))));
     }
 
     @Test
@@ -360,8 +371,8 @@ class HuntTest {
         Scenario never = scenario(few, "replications=6", expect + (sent.getMin() - 1) + "}]");
 
         assertTrue(sent.getMin() < sent.getMax(), "replications differ");
-        assertEquals("nothing", violated(FirstFailure.of(once, Path.of(""), null, trials(6))));
-        assertEquals("quiet", violated(FirstFailure.of(never, Path.of(""), null, trials(6))));
+        assertEquals("nothing", violated(FirstFailure.of(once, null, trials(6))));
+        assertEquals("quiet", violated(FirstFailure.of(never, null, trials(6))));
         assertFalse(Hunt.hasPrey(once));
     }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,36 @@ class PluginsTest {
         assertTrue(Schema.explain(
                         "workload.my-pings.size", List.of(folder.resolve("one").toString()))
                 .contains("Size of a thing."));
+    }
+
+    @Test
+    void thePointsOfADesignThatAreReadLaterKnowItToo() throws IOException {
+        plugin("one", kinds("One", "my-pings", "new WorkloadSpec.Ping(1000, fields.get(SIZE), null, null)"));
+        Path file = Files.writeString(
+                folder.resolve("design.yaml"),
+                text("one", "my-pings")
+                        + "sweep: {method: morris, trajectories: 2, metrics: [network.sent],"
+                        + " factors: [{key: network.nodes, from: 3, to: 9, whole: true}]}");
+
+        Scenario scenario = ScenarioLoader.load(file, List.of(), true);
+
+        Scenario point =
+                Objects.requireNonNull(scenario.sweep()).points().get(1).scenario();
+        assertEquals("ping", point.mesh().workload().type());
+    }
+
+    @Test
+    void classesThatAreFirstNeededAfterANewBuildAreTheOldOnes() throws IOException {
+        String later =
+                "new Object() { WorkloadSpec old() { return new WorkloadSpec.Ping(1000, 9L, null, null); } }.old()";
+        plugin("one", kinds("One", "my-pings", later));
+        Scenario scenario = load("one", "ping");
+
+        Files.delete(folder.resolve("one/One$1.class"));
+
+        Scenario tried =
+                ScenarioDraft.of(scenario).with("workload", "{type: my-pings}").load();
+        assertEquals("ping", Objects.requireNonNull(tried).mesh().workload().type());
     }
 
     @Test

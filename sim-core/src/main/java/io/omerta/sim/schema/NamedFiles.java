@@ -27,6 +27,11 @@ public interface NamedFiles {
     @Nullable
     String read(String path, Wanted wanted, Span span, Reading reading);
 
+    /** The same of a file to which runs add: it is read anew each time, while others may be remembered. */
+    default @Nullable String readGrowing(String path, Wanted wanted, Span span, Reading reading) {
+        return read(path, wanted, span, reading);
+    }
+
     /**
      * The text of a file that comes with the program.
      *

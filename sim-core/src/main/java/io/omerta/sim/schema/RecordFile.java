@@ -17,7 +17,7 @@ public final class RecordFile {
      *
      * @param kind what the file is, such as "cassette"
      * @param remedy what to do if it is missing or damaged
-     * @param mayBeMissing whether it need not exist yet
+     * @param mayBeMissing whether runs add to it, so that it need not exist yet
      * @param parser reads a line, or throws an IllegalArgumentException that says what is wrong with it
      */
     public static <T> List<T> read(
@@ -31,7 +31,10 @@ public final class RecordFile {
         if (mayBeMissing && !reading.files().exists(path)) {
             return List.of();
         }
-        String text = reading.files().read(path, new Wanted(kind, kind, LONGEST_FILE, remedy), span, reading);
+        Wanted wanted = new Wanted(kind, kind, LONGEST_FILE, remedy);
+        String text = mayBeMissing
+                ? reading.files().readGrowing(path, wanted, span, reading)
+                : reading.files().read(path, wanted, span, reading);
         if (text == null) {
             return List.of();
         }

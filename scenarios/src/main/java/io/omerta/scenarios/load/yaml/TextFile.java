@@ -55,12 +55,22 @@ public record TextFile(String text, String sha256) {
      * @throws Unreadable if it is missing, a directory, unreadable, too long or not UTF-8
      */
     public static TextFile read(Path file, String kind, int longest) throws Unreadable {
-        return read(file, kind, longest, "");
+        return decode(file, bytes(file, kind, longest));
+    }
+
+    /** The same without decoding it. */
+    public static byte[] bytes(Path file, String kind, int longest) throws Unreadable {
+        return bytes(file, kind, longest, "");
     }
 
     /** Reads a scenario. */
     public static TextFile scenario(Path file) throws Unreadable {
-        return read(
+        return decode(file, scenarioBytes(file));
+    }
+
+    /** The same without decoding it. */
+    public static byte[] scenarioBytes(Path file) throws Unreadable {
+        return bytes(
                 file,
                 "scenario file",
                 LONGEST_YAML,
@@ -68,7 +78,7 @@ public record TextFile(String text, String sha256) {
     }
 
     /** @param remedy follows if the file is too long */
-    private static TextFile read(Path file, String kind, int longest, String remedy) throws Unreadable {
+    private static byte[] bytes(Path file, String kind, int longest, String remedy) throws Unreadable {
         Optional<String> refusal = Confinement.againstReading(file);
         if (refusal.isPresent()) {
             throw new Unreadable(file, "", refusal.get());
@@ -93,7 +103,7 @@ public record TextFile(String text, String sha256) {
         } catch (IOException e) {
             throw new Unreadable(file, "", "cannot be read: " + e.getMessage());
         }
-        return decode(file, bytes);
+        return bytes;
     }
 
     /** Reads what comes with the program, from beside a class. */
@@ -112,7 +122,8 @@ public record TextFile(String text, String sha256) {
         return new TextFile(text, sha256(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static TextFile decode(Path file, byte[] bytes) throws Unreadable {
+    /** @throws Unreadable if the bytes of the file are not UTF-8 */
+    public static TextFile decode(Path file, byte[] bytes) throws Unreadable {
         CharsetDecoder decoder = StandardCharsets.UTF_8
                 .newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)

@@ -1,0 +1,87 @@
+package io.omerta.scenarios.model;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The folder of a scenario, with the files that it names as they were first read. Swarms, searches and hunts read a scenario again
+ * and again, while its author may go on working: all readings see the same. For any thread.
+ *
+ * <p>Two are equal if they have the same path; {@link Scenario#inputs} tells contents apart.
+ */
+public final class ScenarioFolder {
+    private final Path path;
+    private final Map<Path, byte[]> contents = new TreeMap<>();
+    private final Map<Path, List<Path>> listings = new TreeMap<>();
+
+    /** Asks the disk. */
+    @FunctionalInterface
+    public interface Reader<T, E extends Exception> {
+        T read() throws E;
+    }
+
+    public ScenarioFolder(Path path) {
+        this.path = path;
+    }
+
+    /** Of the folder in which a file lies. */
+    public static ScenarioFolder around(Path file) {
+        return new ScenarioFolder(file.resolveSibling(""));
+    }
+
+    /** Relative to which files are named. */
+    public Path path() {
+        return path;
+    }
+
+    /** What a file held when it was first asked for; not to be changed. */
+    public synchronized <E extends Exception> byte[] content(Path file, Reader<byte[], E> reader) throws E {
+        byte[] known = contents.get(file);
+        return known == null ? contentNow(file, reader) : known;
+    }
+
+    /** What a file holds to which runs add themselves; from now on that counts as its content. */
+    public synchronized <E extends Exception> byte[] contentNow(Path file, Reader<byte[], E> reader) throws E {
+        byte[] content = reader.read();
+        contents.put(file, content);
+        return content;
+    }
+
+    /** The files that a folder held when it was first asked for. */
+    public synchronized <E extends Exception> List<Path> listing(Path folder, Reader<List<Path>, E> reader) throws E {
+        List<Path> known = listings.get(folder);
+        if (known == null) {
+            known = List.copyOf(reader.read());
+            listings.put(folder, known);
+        }
+        return known;
+    }
+
+    /** Whether a file has been read, so that it counts as there. */
+    public synchronized boolean hasRead(Path file) {
+        return contents.containsKey(file);
+    }
+
+    /** Whether a folder has been listed, so that it counts as there. */
+    public synchronized boolean hasListed(Path folder) {
+        return listings.containsKey(folder);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ScenarioFolder folder && path.equals(folder.path);
+    }
+
+    @Override
+    public int hashCode() {
+        return path.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return path.toString();
+    }
+}
