@@ -57,7 +57,7 @@ final class FoundFile {
         for (String changed : FoundScenario.changedFiles(least)) {
             terminal.err()
                     .println("warning: " + changed + " was changed meanwhile; " + file
-                            + " was found with what was in it" + " before, and may fail only with that");
+                            + " was found with what was in it before, and may fail only with that");
         }
         if (!Files.isRegularFile(file)) {
             return FoundScenario.write(least, scenario, file);

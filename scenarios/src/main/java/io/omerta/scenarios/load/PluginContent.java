@@ -17,7 +17,7 @@ public record PluginContent(Path path, ScenarioFolder folder) {
         return folder.hasListed(path) || Files.isDirectory(path);
     }
 
-    private List<Path> files() throws IOException {
+    List<Path> files() throws IOException {
         return isFolder() ? folder.listing(path, () -> PluginFolder.files(path)) : List.of(path);
     }
 

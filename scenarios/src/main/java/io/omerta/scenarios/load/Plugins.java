@@ -59,11 +59,9 @@ final class Plugins {
                         problems.add(item.span(), "the plug-in \"" + scalar.text() + "\" is not run", refusal.get());
                         continue;
                     }
-                    boolean isChecked =
-                            files.folder().hasRead(path) || files.folder().hasListed(path);
                     PluginContent content = new PluginContent(path, files.folder());
                     String hash = content.sha256();
-                    String wrong = isChecked || content.isSource() ? "" : wrong(path);
+                    String wrong = content.isSource() ? "" : wrong(content);
                     if (!wrong.isEmpty()) {
                         problems.add(item.span(), "the plug-in \"" + scalar.text() + "\" " + wrong, "");
                         continue;
@@ -148,11 +146,13 @@ final class Plugins {
     }
 
     /** Why a jar or a folder of classes can add nothing; empty if it can. */
-    private static String wrong(Path path) {
+    private static String wrong(PluginContent plugin) throws IOException {
+        Path path = plugin.path();
         String services = "META-INF/services/";
         boolean registers;
-        if (Files.isDirectory(path)) {
-            registers = Files.isDirectory(path.resolve(services));
+        if (plugin.isFolder()) {
+            Path lists = path.resolve(services);
+            registers = Files.isDirectory(lists) || plugin.files().stream().anyMatch(file -> file.startsWith(lists));
         } else {
             try (ZipFile jar = new ZipFile(path.toFile())) {
                 registers = jar.stream().anyMatch(entry -> entry.getName().startsWith(services));

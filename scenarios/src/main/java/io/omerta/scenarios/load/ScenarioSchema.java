@@ -391,7 +391,7 @@ final class ScenarioSchema {
      *
      * @param name of the variant that it is, which leaves out what is said of others; null for the whole scenario
      * @param variants its own variants
-     * @param directory that its files are found relative to
+     * @param folder in which its files are found
      */
     static Scenario assemble(
             Fields fields,

@@ -193,6 +193,18 @@ class PluginsTest {
     }
 
     @Test
+    void whatCannotAddAnythingIsRefusedThoughAnOverrideHasLookedAtItBefore() throws IOException {
+        Files.createDirectories(folder.resolve("empty"));
+
+        InvalidInputException refusal = assertThrows(
+                InvalidInputException.class,
+                () -> ScenarioLoader.loadText(
+                        "test.yaml", text("empty", "ping"), folder, List.of("report.notes+=a note")));
+
+        assertTrue(String.valueOf(refusal.getMessage()).contains("names no class that adds anything"));
+    }
+
+    @Test
     void aPluginThatIsMissingIsNamed() {
         assertTrue(messageOf("gone.jar", "ping").startsWith("test.yaml:2:11: error: there is no plug-in \"gone.jar\""));
     }

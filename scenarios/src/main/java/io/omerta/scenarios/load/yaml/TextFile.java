@@ -122,7 +122,11 @@ public record TextFile(String text, String sha256) {
         return new TextFile(text, sha256(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** @throws Unreadable if the bytes of the file are not UTF-8 */
+    /**
+     * The text in the bytes of a file.
+     *
+     * @throws Unreadable if they are not UTF-8
+     */
     public static TextFile decode(Path file, byte[] bytes) throws Unreadable {
         CharsetDecoder decoder = StandardCharsets.UTF_8
                 .newDecoder()
