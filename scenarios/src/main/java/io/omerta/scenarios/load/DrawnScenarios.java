@@ -87,10 +87,14 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
             }
         }
         Scenario scenario = draft.load();
-        if (scenario == null) {
-            throw new InvalidInputException("what the swarm draws for seed " + seed + " does not go together: "
-                    + String.join("; ", choices(seed)));
+        try {
+            return scenario == null ? draft.loadAs("drawn") : scenario;
+        } catch (InvalidInputException why) {
+            throw new InvalidInputException(
+                    "what the swarm draws for seed " + seed + " does not go together: "
+                            + String.join("; ", choices(seed)) + "\n" + why.getMessage()
+                            + "\nchange swarm.vary or swarm.omit so that this cannot be drawn",
+                    why);
         }
-        return scenario;
     }
 }

@@ -25,6 +25,10 @@ public record PluginContent(Path path, ScenarioFolder folder) {
         return folder.content(file, () -> Files.readAllBytes(file));
     }
 
+    private String sha256(Path file) throws IOException {
+        return folder.hash(file, () -> TextFile.sha256(content(file)));
+    }
+
     boolean isSource() throws IOException {
         return files().stream().anyMatch(PluginFolder::isSource);
     }
@@ -32,19 +36,19 @@ public record PluginContent(Path path, ScenarioFolder folder) {
     /** Of a file its hash; of a folder that of the names and hashes of its files. */
     public String sha256() throws IOException {
         if (!isFolder()) {
-            return TextFile.sha256(content(path));
+            return sha256(path);
         }
         StringBuilder all = new StringBuilder();
         for (Path file : files()) {
             all.append(path.relativize(file).toString().replace('\\', '/'))
                     .append(' ')
-                    .append(TextFile.sha256(content(file)))
+                    .append(sha256(file))
                     .append('\n');
         }
         return TextFile.ofText(all.toString()).sha256();
     }
 
-    /** Writes the files of a plug-in that is a folder into another one. */
+    /** Writes it under another name, as the file or the folder that it is. */
     public void copyTo(Path other) throws IOException {
         for (Path file : files()) {
             Path copy = other.resolve(path.relativize(file).toString());

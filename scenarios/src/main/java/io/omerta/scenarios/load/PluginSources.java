@@ -66,8 +66,7 @@ final class PluginSources {
                         "-d",
                         classes.toString(),
                         "-cp",
-                        System.getProperty("java.class.path")
-                                + (Files.isDirectory(path) ? File.pathSeparator + path : ""));
+                        System.getProperty("java.class.path"));
                 List<Path> sources = sources(path);
                 boolean compiled = compiler.getTask(
                                 null, files, problems, options, null, files.getJavaFileObjectsFromPaths(sources))

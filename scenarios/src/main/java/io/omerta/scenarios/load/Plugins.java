@@ -3,7 +3,6 @@ package io.omerta.scenarios.load;
 import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario.InputFile;
-import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.text.NearestMatch;
 import io.omerta.sim.schema.text.Problems;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.zip.ZipFile;
 
 /** The jars, folders of classes, and Java sources that a scenario brings along. */
 final class Plugins {
@@ -39,6 +37,9 @@ final class Plugins {
         }
     };
 
+    /** @param placed its absolute path and its hash */
+    private record Listed(YamlNode.Scalar name, PluginContent content, InputFile placed) {}
+
     private Plugins() {}
 
     /** What a scenario can name with the plug-ins that it lists; without them after a problem. */
@@ -48,8 +49,7 @@ final class Plugins {
         if (entry == null || !(entry.value() instanceof YamlNode.Sequence list)) {
             return Extensions.shipped(); // what is no list is reported with the other keys
         }
-        List<InputFile> jars = new ArrayList<>();
-        List<PluginContent> contents = new ArrayList<>();
+        List<Listed> plugins = new ArrayList<>();
         for (YamlNode item : list.items()) {
             if (item instanceof YamlNode.Scalar scalar && scalar.isText()) {
                 try {
@@ -61,14 +61,9 @@ final class Plugins {
                     }
                     PluginContent content = new PluginContent(path, files.folder());
                     String hash = content.sha256();
-                    String wrong = content.isSource() ? "" : wrong(content);
-                    if (!wrong.isEmpty()) {
-                        problems.add(item.span(), "the plug-in \"" + scalar.text() + "\" " + wrong, "");
-                        continue;
-                    }
                     files.inputs().add(new InputFile(scalar.text(), hash));
-                    jars.add(new InputFile(path.toAbsolutePath().toString(), hash));
-                    contents.add(content);
+                    plugins.add(new Listed(
+                            scalar, content, new InputFile(path.toAbsolutePath().toString(), hash)));
                 } catch (IOException | InvalidPathException e) {
                     problems.add(
                             item.span(), "there is no plug-in \"" + scalar.text() + "\"", hint(files, scalar.text()));
@@ -76,7 +71,7 @@ final class Plugins {
             }
         }
         try {
-            return jars.isEmpty() ? Extensions.shipped() : extensions(jars, contents);
+            return plugins.isEmpty() ? Extensions.shipped() : extensions(plugins, problems);
         } catch (InvalidInputException unusable) {
             problems.add(entry.value().span(), String.valueOf(unusable.getMessage()), "");
             return Extensions.shipped();
@@ -106,64 +101,44 @@ final class Plugins {
     }
 
     @SuppressWarnings("resource") // its classes are in use for as long as anything was made of them
-    private static Extensions extensions(List<InputFile> jars, List<PluginContent> contents) {
+    private static Extensions extensions(List<Listed> plugins, Problems problems) {
+        List<InputFile> key = plugins.stream().map(Listed::placed).toList();
         synchronized (KNOWN) {
-            Extensions known = KNOWN.get(jars);
+            Extensions known = KNOWN.get(key);
             if (known == null) {
-                known = new Extensions(new URLClassLoader(urls(contents), Plugins.class.getClassLoader()));
-                KNOWN.put(List.copyOf(jars), known);
+                URL[] urls = urls(plugins, problems);
+                known = new Extensions(new URLClassLoader(urls, Plugins.class.getClassLoader()));
+                if (urls.length == plugins.size()) {
+                    KNOWN.put(key, known);
+                }
             }
             return known;
         }
     }
 
-    private static URL[] urls(List<PluginContent> plugins) {
+    /** Of those that can add something; each other one is a problem. */
+    private static URL[] urls(List<Listed> plugins, Problems problems) {
         HiddenClasses hidden = new HiddenClasses();
         List<URL> urls = new ArrayList<>();
         try {
-            for (PluginContent plugin : plugins) {
-                Path classes = classes(plugin);
-                hidden.refuse(plugin.path().toAbsolutePath(), classes, plugin.isSource());
-                urls.add(classes.toUri().toURL());
+            for (Listed listed : plugins) {
+                PluginContent plugin = listed.content();
+                Path classes = PluginClasses.of(plugin);
+                String wrong = plugin.isSource() ? "" : PluginClasses.wrong(plugin, classes);
+                if (wrong.isEmpty()) {
+                    hidden.refuse(plugin.path().toAbsolutePath(), classes, plugin.isSource());
+                    urls.add(classes.toUri().toURL());
+                } else {
+                    problems.add(
+                            listed.name().span(),
+                            "the plug-in \"" + listed.name().text() + "\" " + wrong,
+                            "");
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return urls.toArray(URL[]::new);
-    }
-
-    /** Classes are loaded when they are first needed: of a folder they are copied, since it may be built anew meanwhile. */
-    private static Path classes(PluginContent plugin) throws IOException {
-        if (plugin.isSource()) {
-            return PluginSources.compile(plugin.path().toAbsolutePath());
-        }
-        if (!plugin.isFolder()) {
-            return plugin.path().toAbsolutePath();
-        }
-        Path copy = TemporaryFolder.create();
-        plugin.copyTo(copy);
-        return copy;
-    }
-
-    /** Why a jar or a folder of classes can add nothing; empty if it can. */
-    private static String wrong(PluginContent plugin) throws IOException {
-        Path path = plugin.path();
-        String services = "META-INF/services/";
-        boolean registers;
-        if (plugin.isFolder()) {
-            Path lists = path.resolve(services);
-            registers = Files.isDirectory(lists) || plugin.files().stream().anyMatch(file -> file.startsWith(lists));
-        } else {
-            try (ZipFile jar = new ZipFile(path.toFile())) {
-                registers = jar.stream().anyMatch(entry -> entry.getName().startsWith(services));
-            } catch (IOException e) {
-                return "is neither a Java source nor a jar: " + e.getMessage();
-            }
-        }
-        return registers
-                ? ""
-                : "names no class that adds anything: it needs a file " + services + WorkloadKinds.class.getName()
-                        + " or another of that kind, with the name of the class";
     }
 
     private static String hint(FilesBeside files, String path) {

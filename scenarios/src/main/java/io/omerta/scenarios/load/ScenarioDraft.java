@@ -247,6 +247,16 @@ public final class ScenarioDraft {
         }
     }
 
+    /**
+     * The scenario, read from lines that a person can be shown.
+     *
+     * @param name stands for a file's path in messages
+     * @throws InvalidInputException with what is wrong with it
+     */
+    Scenario loadAs(String name) {
+        return ScenarioLoader.loadText(name, text(), folder, List.of());
+    }
+
     /** YAML in block style. */
     public String text() {
         return resolved(root).print();

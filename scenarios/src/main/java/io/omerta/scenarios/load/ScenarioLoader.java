@@ -78,22 +78,14 @@ public final class ScenarioLoader {
      * @throws InvalidInputException with every problem of the file, in order of position
      */
     public static Scenario load(Path file, List<String> overrides, boolean pointsOnDemand) {
-        return load(file, overrides, pointsOnDemand, new LostChanges());
+        return load(file, ScenarioFolder.around(file), overrides, pointsOnDemand, new LostChanges());
     }
 
     /**
-     * The same for one who wants to know which overrides have no effect.
-     *
-     * @param lost is told of them
-     */
-    public static Scenario load(Path file, List<String> overrides, boolean pointsOnDemand, LostChanges lost) {
-        return load(file, ScenarioFolder.around(file), overrides, pointsOnDemand, lost);
-    }
-
-    /**
-     * The same for one who reads a scenario several times.
+     * The same for one who reads a scenario several times, or wants to know which overrides have no effect.
      *
      * @param folder around the file, and the same each time: what is saved meanwhile has no effect
+     * @param lost is told of those overrides
      */
     public static Scenario load(
             Path file, ScenarioFolder folder, List<String> overrides, boolean pointsOnDemand, LostChanges lost) {

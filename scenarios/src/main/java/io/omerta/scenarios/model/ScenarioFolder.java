@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioFolder {
     private final Path path;
     private final Map<Path, byte[]> contents = new TreeMap<>();
+    private final Map<Path, String> hashes = new TreeMap<>();
     private final Map<Path, List<Path>> listings = new TreeMap<>();
 
     /** Asks the disk. */
@@ -47,7 +48,18 @@ public final class ScenarioFolder {
     public synchronized <E extends Exception> byte[] contentNow(Path file, Reader<byte[], E> reader) throws E {
         byte[] content = reader.read();
         contents.put(file, content);
+        hashes.remove(file);
         return content;
+    }
+
+    /** Of its {@link #content}, worked out once: a jar may be large, and is asked for in every replication. */
+    public synchronized <E extends Exception> String hash(Path file, Reader<String, E> hasher) throws E {
+        String known = hashes.get(file);
+        if (known == null) {
+            known = hasher.read();
+            hashes.put(file, known);
+        }
+        return known;
     }
 
     /** The files that a folder held when it was first asked for. */

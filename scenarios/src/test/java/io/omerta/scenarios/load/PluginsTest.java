@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.run.FailedRun;
 import io.omerta.scenarios.run.ScenarioFile;
 import io.omerta.sim.record.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -82,6 +84,59 @@ class PluginsTest {
     }
 
     @Test
+    void aJarMayBeOverwrittenAndDeletedMeanwhile() throws IOException {
+        String later =
+                "new Object() { WorkloadSpec old() { return new WorkloadSpec.Ping(1000, 9L, null, null); } }.old()";
+        plugin("one", kinds("One", "my-pings", later));
+        Path jar = jar("one");
+        ScenarioDraft draft = ScenarioDraft.of(load("one.jar", "ping")).with("workload", "{type: my-pings}");
+
+        Files.writeString(jar, "half written");
+        assertEquals(
+                "ping", Objects.requireNonNull(draft.load()).mesh().workload().type());
+
+        Files.delete(jar);
+        assertEquals(
+                "ping", Objects.requireNonNull(draft.load()).mesh().workload().type());
+    }
+
+    @Test
+    void aJarFindsTheLibrariesThatItNames() throws IOException {
+        plugin("one", kinds("One", "my-pings", "new WorkloadSpec.Ping(1000, 9L, null, null)"));
+        Files.move(
+                folder.resolve("one/One.class"),
+                Files.createDirectory(folder.resolve("lib")).resolve("One.class"));
+        jar("one", "--manifest=" + Files.writeString(folder.resolve("manifest"), "Class-Path: lib/\n"));
+
+        assertEquals("ping", load("one.jar", "my-pings").mesh().workload().type());
+    }
+
+    @Test
+    void sourcesAreCompiledAsTheyWereHashed() throws IOException {
+        Path source = Files.writeString(folder.resolve("A.java"), "class Before {}");
+        PluginContent content = new PluginContent(source, new ScenarioFolder(folder));
+        content.sha256();
+
+        Files.writeString(source, "class After {}");
+
+        assertEquals(List.of("Before"), PluginSources.classNames(PluginClasses.of(content)));
+    }
+
+    /** Packs a folder of classes into a jar of its name. */
+    private Path jar(String name, String... options) {
+        Path jar = folder.resolve(name + ".jar");
+        List<String> arguments = new ArrayList<>(List.of("--create", "--file=" + jar));
+        arguments.addAll(List.of(options));
+        arguments.addAll(List.of("-C", folder.resolve(name).toString(), "."));
+        assertEquals(
+                0,
+                java.util.spi.ToolProvider.findFirst("jar")
+                        .orElseThrow()
+                        .run(System.out, System.err, arguments.toArray(String[]::new)));
+        return jar;
+    }
+
+    @Test
     void whatAPluginDeclaresIsUnknownWithoutIt() throws IOException {
         plugin("one", kinds("One", "my-pings", "null"));
         load("one", "ping");
@@ -128,18 +183,7 @@ class PluginsTest {
         plugin("old", kinds("One", "my-pings", "null"));
         plugin("same", kinds("One", "my-pings", "null"));
         plugin("new", kinds("One", "my-pongs", "null"));
-        assertEquals(
-                0,
-                java.util.spi.ToolProvider.findFirst("jar")
-                        .orElseThrow()
-                        .run(
-                                System.out,
-                                System.err,
-                                "cf",
-                                folder.resolve("new.jar").toString(),
-                                "-C",
-                                folder.resolve("new").toString(),
-                                "."));
+        jar("new");
         Files.writeString(folder.resolve("A.java"), "class A {} class Helper { int a; }");
         Files.writeString(folder.resolve("B.java"), "class B {} class Helper { int b; }");
 

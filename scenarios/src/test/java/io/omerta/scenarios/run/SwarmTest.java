@@ -88,6 +88,19 @@ class SwarmTest {
         late.forEach(row -> assertEquals("faults: loss at 0 s", row.get(2)));
     }
 
+    @Test
+    void aDrawThatDoesNotGoTogetherSaysWhy() {
+        Swarm swarm = swarm(Runs.scenario(
+                SWARM,
+                "swarm={vary: [{key: network.nodes, values: [20]}, {key: \"faults[0].nodes.count\", values: [25]}]}"));
+
+        String message = String.valueOf(
+                assertThrows(InvalidInputException.class, () -> swarm.draw(1)).getMessage());
+
+        assertTrue(message.contains("does not go together: network.nodes: 20; faults[0].nodes.count: 25"), message);
+        assertTrue(message.contains("faults[0].nodes.count is 25; there are 20 nodes"), message);
+    }
+
     /** A new option leaves alone what was drawn before. */
     @Test
     void anotherOptionChangesNoOtherChoice() {
