@@ -11,13 +11,13 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.view.RunView;
 import io.omerta.cli.view.Showing;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.EventExport;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
-import io.omerta.scenarios.run.UnmeasuredMetric;
 import io.omerta.scenarios.shard.StudyPlan;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
             terminal.out().stream().print(scenario.resolvedYaml());
             return CliExit.HELD.code();
         }
-        UnmeasuredMetric.refuse(scenario);
+        EarlyRefusal.check(scenario);
         List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
         SharedStudy study = SharedStudy.of(
                 scenario.name(), scenarioOptions.file().toString(), scenario, StudyPlan.of(List.of(scenario)));

@@ -10,9 +10,9 @@ import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Suite;
+import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
-import io.omerta.scenarios.run.UnmeasuredMetric;
 import io.omerta.scenarios.suite.SuiteReport;
 import io.omerta.scenarios.suite.SuiteReport.Member;
 import io.omerta.sim.record.RunResult;
@@ -125,7 +125,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
                 throw new InvalidInputException(path + ": " + file + " is a suite, which cannot be part of another");
             }
             Scenario scenario = ScenarioLoader.load(file, overrides());
-            UnmeasuredMetric.refuse(scenario);
+            EarlyRefusal.check(scenario);
             if (items.stream().anyMatch(item -> item.scenario().name().equals(scenario.name()))) {
                 throw new InvalidInputException(
                         path + ": two scenarios have the name \"" + scenario.name() + "\"; rename one of them");

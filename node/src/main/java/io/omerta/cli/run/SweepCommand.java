@@ -14,6 +14,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sensitivity;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.KnownReplications;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
@@ -22,7 +23,6 @@ import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.scenarios.run.TraceHash;
-import io.omerta.scenarios.run.UnmeasuredMetric;
 import io.omerta.scenarios.shard.FoundParts;
 import io.omerta.scenarios.shard.Shard;
 import io.omerta.scenarios.shard.ShardRun;
@@ -77,7 +77,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
             throw new InvalidInputException(scenarioOptions.file()
                     + ": the scenario has no sweep; add one, see: omerta explain sweep; or run it with: omerta run");
         }
-        UnmeasuredMetric.refuse(scenario);
+        EarlyRefusal.check(scenario);
         CliExit part = studyOptions.runPart(
                 terminal, runOptions, study(scenario, sweep), arguments(), scenarioOptions.commandLine(arguments()));
         if (part != null) {

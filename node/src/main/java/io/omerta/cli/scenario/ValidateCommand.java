@@ -4,8 +4,8 @@ import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.IdleSettings;
-import io.omerta.scenarios.run.UnmeasuredMetric;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +32,7 @@ public final class ValidateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Scenario scenario = scenarioOptions.loadWithSweep(false);
-        UnmeasuredMetric.refuse(scenario);
+        EarlyRefusal.check(scenario);
         if (showConfig) {
             terminal.out().stream().print(scenario.resolvedYaml());
         } else {

@@ -10,6 +10,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Draws scenarios from the text of one.
@@ -21,6 +25,11 @@ import java.util.Map;
 record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> vary) implements Swarm {
     private static final String PURPOSE = "swarm.";
 
+    /** Bounds of a check, which keep it within about a second and some megabytes. */
+    private static final int MOST_TRIED = 500;
+
+    private static final int MOST_CHOICES = 200;
+
     DrawnScenarios {
         omit = List.copyOf(omit);
         vary = List.copyOf(vary);
@@ -31,12 +40,16 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
         return new RandomStreams(seed).stream(PURPOSE + list, element).nextBoolean();
     }
 
+    private static int choice(long seed, Sweep.Axis axis) {
+        return new RandomStreams(seed)
+                .stream(PURPOSE + axis.key()).nextInt(axis.values().size());
+    }
+
     /** What is drawn for each setting, and for those that change together with it. */
     private Map<String, String> values(long seed) {
         Map<String, String> values = new LinkedHashMap<>();
         for (Sweep.Axis axis : vary) {
-            int choice = new RandomStreams(seed)
-                    .stream(PURPOSE + axis.key()).nextInt(axis.values().size());
+            int choice = choice(seed, axis);
             values.put(axis.key(), axis.values().get(choice));
             axis.companions().forEach((key, others) -> values.put(key, others.get(choice)));
         }
@@ -74,6 +87,30 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
             }
         }
         return String.valueOf(draft.yaml(element));
+    }
+
+    /** What does not go together is nearly always two options: a draw is tried if it is the first to have some two. */
+    @Override
+    public void check(LongStream seeds) {
+        List<Choice> choices = everyChoice().limit(MOST_CHOICES).toList();
+        SeenPairs pairs =
+                new SeenPairs(choices.stream().mapToInt(Choice::options).toArray());
+        seeds.takeWhile(seed -> !pairs.isComplete())
+                .filter(seed -> pairs.add(choices.stream()
+                        .mapToInt(choice -> choice.drawn().applyAsInt(seed))
+                        .toArray()))
+                .limit(MOST_TRIED)
+                .forEach(this::draw);
+    }
+
+    /** @param drawn the number of an option, by the seed */
+    private record Choice(int options, LongToIntFunction drawn) {}
+
+    private Stream<Choice> everyChoice() {
+        return Stream.concat(
+                vary.stream().map(axis -> new Choice(axis.values().size(), seed -> choice(seed, axis))),
+                omit.stream().distinct().flatMap(list -> IntStream.range(0, whole.length(list))
+                        .mapToObj(element -> new Choice(2, seed -> isIn(seed, list, element) ? 1 : 0))));
     }
 
     @Override

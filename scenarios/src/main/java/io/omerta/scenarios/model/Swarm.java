@@ -1,6 +1,7 @@
 package io.omerta.scenarios.model;
 
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * Scenarios of which each replication draws its own: with some of the faults and liars, and some of the values. Where everything
@@ -21,4 +22,14 @@ public interface Swarm {
      * @throws InvalidInputException if what is drawn does not go together
      */
     Scenario draw(long seed);
+
+    /**
+     * Tries draws without running them; it may leave out those that are unlikely to show anything new.
+     *
+     * @param seeds of the replications
+     * @throws InvalidInputException if one does not go together
+     */
+    default void check(LongStream seeds) {
+        seeds.forEach(this::draw);
+    }
 }

@@ -65,14 +65,14 @@ public final class ScenarioRun {
      *
      * @throws FailedRun if a replication fails
      * @throws io.omerta.scenarios.model.InvalidInputException if the scenario expects something of a metric that it does
-     *     not measure
+     *     not measure, or draws what does not go together
      */
     public static RunOutcome run(Scenario scenario, RunContext context) {
-        UnmeasuredMetric.refuse(scenario);
+        EarlyRefusal.check(scenario);
         return runChecked(scenario, context);
     }
 
-    /** The same for a scenario that has passed {@link UnmeasuredMetric#refuse(Scenario)}, which builds its whole network. */
+    /** The same for a scenario that has passed {@link EarlyRefusal#check}, which builds its whole network. */
     public static RunOutcome runChecked(Scenario scenario, RunContext context) {
         ScenarioRun run = new ScenarioRun(scenario, context);
         run.runParts();

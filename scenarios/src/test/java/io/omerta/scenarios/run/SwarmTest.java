@@ -15,6 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,6 +101,34 @@ class SwarmTest {
 
         assertTrue(message.contains("does not go together: network.nodes: 20; faults[0].nodes.count: 25"), message);
         assertTrue(message.contains("faults[0].nodes.count is 25; there are 20 nodes"), message);
+    }
+
+    /** One of 144 draws, which the first 200 replications do not have. */
+    @Test
+    void aRareDrawThatDoesNotGoTogetherIsRefusedBeforeAnythingRuns() {
+        String rare =
+                "swarm={vary: [{key: network.nodes, values: [20, 30, 40, 50, 60, 70, 80, 90, 100, 110, 120, 130]},"
+                        + " {key: \"faults[0].nodes.count\", values: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 25]}]}";
+
+        EarlyRefusal.check(Runs.scenario(SWARM, rare, "replications=200"));
+        InvalidInputException refusal = assertThrows(
+                InvalidInputException.class,
+                () -> EarlyRefusal.check(
+                        Runs.scenario(SWARM, rare, "variants=[{name: long, set: {replications: 300}}]")));
+
+        assertTrue(
+                String.valueOf(refusal.getMessage())
+                        .startsWith("variant \"long\": what the swarm draws for seed -2057059759175555328"),
+                refusal::getMessage);
+    }
+
+    @Test
+    void theCheckOfDrawsEndsWhenAllOptionsHaveMet() {
+        AtomicInteger looked = new AtomicInteger();
+
+        swarm(Runs.scenario(SWARM)).check(LongStream.range(0, 100_000).peek(seed -> looked.incrementAndGet()));
+
+        assertTrue(looked.get() >= 4 && looked.get() < MANY, looked::toString);
     }
 
     /** A new option leaves alone what was drawn before. */

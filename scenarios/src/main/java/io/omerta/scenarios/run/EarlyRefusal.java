@@ -1,0 +1,41 @@
+package io.omerta.scenarios.run;
+
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.sim.random.RandomStreams;
+import java.util.stream.IntStream;
+
+/** Finds what would end the run of a scenario that loads, before time is spent on it. */
+public final class EarlyRefusal {
+    private EarlyRefusal() {}
+
+    /**
+     * Checks the scenario, or its variants if it has any.
+     *
+     * @throws InvalidInputException if it names a metric that it does not measure, or its swarm draws what does not go together
+     */
+    public static void check(Scenario scenario) {
+        UnmeasuredMetric.refuse(scenario);
+        if (scenario.variants().isEmpty()) {
+            checkDraws(scenario, scenario.name());
+        }
+        scenario.variants().forEach(variant -> checkDraws(variant.scenario(), "variant \"" + variant.name() + "\""));
+    }
+
+    private static void checkDraws(Scenario scenario, String name) {
+        if (scenario.swarm() == null) {
+            return;
+        }
+        // A precision may end the run before the others are drawn.
+        int certain = scenario.precision() == null
+                ? scenario.replications()
+                : scenario.precision().rule().atLeast();
+        try {
+            scenario.swarm()
+                    .check(IntStream.range(0, certain)
+                            .mapToLong(replication -> RandomStreams.replicationSeed(scenario.seed(), replication)));
+        } catch (InvalidInputException wrong) {
+            throw new InvalidInputException(name + ": " + wrong.getMessage(), wrong);
+        }
+    }
+}
