@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongToIntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -29,6 +30,11 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
     private static final int MOST_TRIED = 500;
 
     private static final int MOST_CHOICES = 200;
+
+    /** Keys that hold for all replications together, and are taken from the scenario as it stands. */
+    private static final Pattern OF_THE_RUN =
+            Pattern.compile("(title|description|seed|replications|confidence|expect|attack|figures|compare|report|swarm"
+                    + "|agents\\.conversations|agents\\.search)([.\\[].*)?");
 
     DrawnScenarios {
         omit = List.copyOf(omit);
@@ -87,6 +93,24 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
             }
         }
         return String.valueOf(draft.yaml(element));
+    }
+
+    @Override
+    public List<String> idleSettings() {
+        List<String> varied = SweepSchema.keys(vary);
+        List<String> idle = new ArrayList<>();
+        for (String key :
+                Stream.concat(varied.stream(), omit.stream()).distinct().toList()) {
+            if (OF_THE_RUN.matcher(key).matches()) {
+                idle.add("what the swarm draws for " + key + " has no effect: that holds for all replications together;"
+                        + " give each value a variant");
+            } else if (omit.contains(key)
+                    && whole.length(key) == 0
+                    && varied.stream().noneMatch(key::startsWith)) {
+                idle.add("the swarm has nothing to leave out of " + key + ": that list is empty");
+            }
+        }
+        return idle;
     }
 
     /** What does not go together is nearly always two options: a draw is tried if it is the first to have some two. */

@@ -32,4 +32,9 @@ public interface Swarm {
     default void check(LongStream seeds) {
         seeds.forEach(this::draw);
     }
+
+    /** A sentence for each thing that it is told to draw and that changes no replication. */
+    default List<String> idleSettings() {
+        return List.of();
+    }
 }

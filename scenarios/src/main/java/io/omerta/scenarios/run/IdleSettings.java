@@ -37,6 +37,9 @@ public final class IdleSettings {
 
     private static List<String> in(Scenario scenario) {
         List<String> idle = new ArrayList<>();
+        if (scenario.swarm() != null) {
+            idle.addAll(scenario.swarm().idleSettings());
+        }
         if (scenario.warmUpNanos() > 0) {
             addWarmUp(UnmeasuredMetric.model(scenario).model(), idle);
         }

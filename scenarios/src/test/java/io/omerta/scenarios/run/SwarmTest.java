@@ -131,6 +131,23 @@ class SwarmTest {
         assertTrue(looked.get() >= 4 && looked.get() < MANY, looked::toString);
     }
 
+    @Test
+    void whatIsDrawnToNoEffectIsWarnedOf() {
+        Scenario scenario = Runs.scenario(
+                SWARM,
+                "faults=[]",
+                "expect=[{id: sent, metric: network.sent, at_least: 1}]",
+                "swarm={omit: [faults], vary: [{key: workload.fanout, values: [2, 5]},"
+                        + " {key: \"expect[0].at_least\", values: [1, 1000000]}]}");
+
+        List<String> warnings = IdleSettings.of(scenario);
+
+        assertEquals(2, warnings.size(), warnings::toString);
+        assertTrue(warnings.get(0).contains("for expect[0].at_least has no effect"), warnings::toString);
+        assertTrue(warnings.get(1).contains("nothing to leave out of faults"), warnings::toString);
+        assertEquals(List.of(), IdleSettings.of(Runs.scenario(SWARM)));
+    }
+
     /** A new option leaves alone what was drawn before. */
     @Test
     void anotherOptionChangesNoOtherChoice() {
