@@ -2,6 +2,7 @@ package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelection;
 import io.omerta.sim.network.fault.NodeSelector;
@@ -28,11 +29,19 @@ public final class IdleSettings {
     /** A warning for each, once for all variants that have it. */
     public static List<String> of(Scenario scenario) {
         Map<String, List<String>> idle = new LinkedHashMap<>();
-        scenario.variants().forEach(variant -> idle.put(variant.name(), in(variant.scenario())));
+        scenario.variants().forEach(variant -> idle.put(variant.name(), in(variant)));
         if (idle.isEmpty()) {
             idle.put("", in(scenario));
         }
         return Warnings.once(idle, "variants");
+    }
+
+    private static List<String> in(Variant variant) {
+        List<String> idle = new ArrayList<>(in(variant.scenario()));
+        if (variant.changes().keySet().stream().anyMatch(key -> key.matches("compare([.\\[].*)?"))) {
+            idle.add("compare has no effect where a variant sets it: it holds for all variants together");
+        }
+        return idle;
     }
 
     private static List<String> in(Scenario scenario) {

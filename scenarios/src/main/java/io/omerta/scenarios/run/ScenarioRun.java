@@ -200,7 +200,7 @@ public final class ScenarioRun {
             verdicts.addAll(verdicts(part, study, own));
             own.forEach(metric -> metrics.add(named(part.variant(), metric)));
             charts.add(part.variant(), study.charts().stream().map(badge::on).toList());
-            scenario.report().charts().forEach(recipe -> charts.add(part.variant(), recipe.charts(study)));
+            part.scenario().report().charts().forEach(recipe -> charts.add(part.variant(), recipe.charts(study)));
             for (ReplicationFindings findings : part.findings()) {
                 traces.add(new ReplicationRecord(part.variant(), findings.trace(), findings.marks()));
             }
@@ -225,6 +225,9 @@ public final class ScenarioRun {
         }
         tables.addAll(CoverageTable.of(coverage));
         List<String> notes = new ArrayList<>(scenario.report().notes());
+        parts.forEach(part -> part.scenario().report().notes().stream()
+                .filter(note -> !scenario.report().notes().contains(note))
+                .forEach(note -> notes.add(part.variant() + ": " + note)));
         notes.addAll(charts.notes());
         notes.addAll(warnings());
         return new RunOutcome(
@@ -343,29 +346,34 @@ public final class ScenarioRun {
                 .of(part.variant(), control);
     }
 
+    /** Each variant is put beside the figures as it has them itself; those of one id stand together. */
     private List<Verdict> verdicts(FigureChecks checks, Map<String, Map<String, Metric>> byVariant) {
-        List<Verdict> verdicts = new ArrayList<>();
+        Map<String, List<Measured>> byId = new LinkedHashMap<>();
         for (PublishedFigure figure : scenario.figures()) {
-            if (figure.less() != null) {
-                Metric difference = difference(figure, byVariant);
-                if (difference != null) {
-                    String variants = figure.variant() + " less " + figure.less();
-                    verdicts.add(named(variants, checks.add(figure, variants, difference)));
-                }
-                continue;
+            List<Measured> measured = byId.computeIfAbsent(figure.id(), any -> new ArrayList<>());
+            Metric difference = figure.less() == null ? null : difference(figure, byVariant);
+            if (difference != null) {
+                measured.add(new Measured(figure, figure.variant() + " less " + figure.less(), difference));
             }
-            byVariant.forEach((variant, metrics) -> {
-                Metric metric = metrics.get(figure.metric());
-                boolean concerned = scenario.variants().isEmpty()
-                        || figure.variant() == null
-                        || figure.variant().equals(variant);
-                if (concerned && metric != null) {
-                    verdicts.add(named(variant, checks.add(figure, variant, metric)));
+        }
+        for (Part part : parts) {
+            for (PublishedFigure figure : part.scenario().figures()) {
+                Metric metric = byVariant.getOrDefault(part.variant(), Map.of()).get(figure.metric());
+                if (metric != null && figure.less() == null) {
+                    byId.computeIfAbsent(figure.id(), any -> new ArrayList<>())
+                            .add(new Measured(figure, part.variant(), metric));
                 }
-            });
+            }
+        }
+        List<Verdict> verdicts = new ArrayList<>();
+        for (List<Measured> ofOneId : byId.values()) {
+            ofOneId.forEach(
+                    each -> verdicts.add(named(each.variant(), checks.add(each.figure(), each.variant(), each.by()))));
         }
         return verdicts;
     }
+
+    private record Measured(PublishedFigure figure, String variant, Metric by) {}
 
     /** What a figure that is a difference is measured by; null if not both variants were run. */
     private @Nullable Metric difference(PublishedFigure figure, Map<String, Map<String, Metric>> byVariant) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Metrics of variants side by side. */
 final class VariantTables {
@@ -37,9 +38,19 @@ final class VariantTables {
         return List.of(new Table(
                 ReportPage.VARIANTS_TABLE,
                 "Variants side by side",
-                "Mean over replications, and half the width of its confidence interval.",
+                "Mean over replications, and half the width of its confidence interval." + levels(scenario),
                 columns,
                 List.copyOf(rows.values())));
+    }
+
+    /** Intervals of different levels look like differences in spread. */
+    private static String levels(Scenario scenario) {
+        return scenario.variants().stream()
+                .filter(variant -> variant.scenario().confidence() != scenario.confidence())
+                .map(variant -> " That of " + variant.name() + " is at "
+                        + NumberText.percentWritten(variant.scenario().confidence()) + " in place of "
+                        + NumberText.percentWritten(scenario.confidence()) + ".")
+                .collect(Collectors.joining());
     }
 
     private static List<String> emptyRow(String name, int variants) {
