@@ -29,19 +29,15 @@ public final class IdleSettings {
     /** A warning for each, once for all variants that have it. */
     public static List<String> of(Scenario scenario) {
         Map<String, List<String>> idle = new LinkedHashMap<>();
-        scenario.variants().forEach(variant -> idle.put(variant.name(), in(variant)));
+        for (Variant variant : scenario.variants()) {
+            List<String> own = in(variant.scenario());
+            own.addAll(IdleVariantKeys.of(variant, scenario));
+            idle.put(variant.name(), own);
+        }
         if (idle.isEmpty()) {
             idle.put("", in(scenario));
         }
         return Warnings.once(idle, "variants");
-    }
-
-    private static List<String> in(Variant variant) {
-        List<String> idle = new ArrayList<>(in(variant.scenario()));
-        if (variant.changes().keySet().stream().anyMatch(key -> key.matches("compare([.\\[].*)?"))) {
-            idle.add("compare has no effect where a variant sets it: it holds for all variants together");
-        }
-        return idle;
     }
 
     private static List<String> in(Scenario scenario) {
