@@ -93,6 +93,17 @@ public final class ScenarioOptions {
         return load(further, false, new LostChanges());
     }
 
+    /**
+     * Whether a further change would count, which it does not if the chosen variant sets the same.
+     *
+     * @throws InvalidInputException if it is not valid
+     */
+    public boolean takes(String key, String value) {
+        LostChanges lost = new LostChanges();
+        load(List.of(key + "=" + value), false, lost);
+        return !lost.isLost(key, variant());
+    }
+
     private ScenarioFolder folder() {
         if (folder == null) {
             folder = ScenarioFolder.around(file);

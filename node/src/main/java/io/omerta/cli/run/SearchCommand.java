@@ -80,30 +80,14 @@ public final class SearchCommand implements Callable<Integer> {
                 scenario,
                 search.objectives().stream().map(SearchSpec.Objective::metric).toList(),
                 "\"agents.search\"");
-        refuseImpossible(search);
+        settings(search).refuseImpossible();
         try (Interruption interruption = new Interruption(terminal)) {
             return run(scenario, search, interruption.token()).code();
         }
     }
 
-    /** Every value by itself, before time is spent on any. */
-    private void refuseImpossible(SearchSpec search) {
-        for (SearchSpec.Setting setting : search.settings()) {
-            setting.values().forEach(value -> scenarioOptions.load(List.of(setting.key() + "=" + value)));
-        }
-    }
-
-    /** The values that a search begins with, where the scenario has others. */
-    private Map<String, String> beginning(Scenario scenario, SearchSpec search) {
-        Map<String, String> beginning = new LinkedHashMap<>();
-        for (SearchSpec.Setting setting : search.settings()) {
-            String first = setting.values().get(0);
-            Scenario changed = scenarioOptions.load(List.of(setting.key() + "=" + first));
-            if (!changed.resolvedYaml().equals(scenario.resolvedYaml())) {
-                beginning.put(setting.key(), first);
-            }
-        }
-        return beginning;
+    private SearchedSettings settings(SearchSpec search) {
+        return new SearchedSettings(scenarioOptions, search);
     }
 
     private static Map<String, String> from(Map<String, String> beginning, Map<String, String> changes) {
@@ -118,14 +102,14 @@ public final class SearchCommand implements Callable<Integer> {
 
     private CliExit run(Scenario scenario, SearchSpec search, CancellationToken cancellation) throws IOException {
         SearchTries tries = new SearchTries(search);
-        Map<String, String> beginning = beginning(scenario, search);
+        Map<String, String> beginning = settings(search).beginning(scenario);
         try (ProgressLine progress = new ProgressLine(terminal)) {
             Runs runs = new Runs(progress, cancellation);
             int[] begun = new int[1];
             Found departures = Search.of(search, scenario.seed(), (departure, repetition) -> {
                 Map<String, String> changes = from(beginning, departure);
                 long seed = scenario.seed() + repetition;
-                List<String> all = overrides(changes);
+                List<String> all = new ArrayList<>(settings(search).overrides(changes));
                 if (repetition > 0) {
                     all.add("seed=" + seed);
                 }
@@ -152,15 +136,9 @@ public final class SearchCommand implements Callable<Integer> {
                     found,
                     scenario.seed(),
                     scenario.replications(),
-                    changes -> runs.attempt(overrides(changes), "on new seeds: "));
+                    changes -> runs.attempt(settings(search).overrides(changes), "on new seeds: "));
             return show(search, found, again, tries, runs);
         }
-    }
-
-    private static List<String> overrides(Map<String, String> changes) {
-        List<String> overrides = new ArrayList<>();
-        changes.forEach((key, value) -> overrides.add(key + "=" + value));
-        return overrides;
     }
 
     /** What the objectives came to in a run; nothing was observed in one without a result. */
@@ -186,19 +164,31 @@ public final class SearchCommand implements Callable<Integer> {
         private final ProgressLine progress;
         private final CancellationToken cancellation;
 
+        /** Tries whose values are each valid, but not together; and the command of the first. */
+        private int unfitCount;
+
+        private String firstUnfit = "";
+
         Runs(ProgressLine progress, CancellationToken cancellation) {
             this.progress = progress;
             this.cancellation = cancellation;
         }
 
-        /** Null if the run came to no result, or was not begun for an interruption. */
+        /** Null if the changes make no scenario, if the run came to no result, or was not begun for an interruption. */
         @Nullable
         RunResult attempt(List<String> changes, String place) {
             if (cancellation.isCancelled()) {
                 return null;
             }
+            Scenario scenario;
             try {
-                RunResult result = run(changes, place, cancellation).result();
+                scenario = scenarioOptions.load(changes);
+            } catch (InvalidInputException unfit) {
+                firstUnfit = unfitCount++ == 0 ? commandLine(changes).ofRun() : firstUnfit;
+                return null;
+            }
+            try {
+                RunResult result = run(scenario, changes, place, cancellation).result();
                 violations.add(result);
                 return result;
             } catch (InconclusiveRun nothing) {
@@ -208,12 +198,12 @@ public final class SearchCommand implements Callable<Integer> {
 
         /** It is not cancelled: all that was tried would be lost with it. */
         RunOutcome last(List<String> changes) {
-            return run(changes, "", new CancellationToken());
+            return run(scenarioOptions.load(changes), changes, "", new CancellationToken());
         }
 
-        private RunOutcome run(List<String> changes, String place, CancellationToken token) {
+        private RunOutcome run(Scenario scenario, List<String> changes, String place, CancellationToken token) {
             return ScenarioRun.run(
-                    scenarioOptions.load(changes),
+                    scenario,
                     runOptions.context(
                             commandLine(changes),
                             build,
@@ -225,6 +215,10 @@ public final class SearchCommand implements Callable<Integer> {
 
         List<String> warnings(RunResult shown) {
             List<String> warnings = new ArrayList<>(violations.warnings(shown));
+            if (unfitCount > 0) {
+                warnings.add(Warnings.note("the values of " + unfitCount + " of the search's tries do not go together;"
+                        + " this says why for the first: " + firstUnfit));
+            }
             if (cancellation.isCancelled()) {
                 warnings.add(Warnings.note("the search was interrupted; this is the best until then"));
             }
@@ -244,7 +238,7 @@ public final class SearchCommand implements Callable<Integer> {
     /** The scenario with what was found: a run like any other, with the way to it. */
     private CliExit show(SearchSpec search, Found found, @Nullable SecondLook again, SearchTries tries, Runs runs)
             throws IOException {
-        List<String> changes = overrides(found.best().changes());
+        List<String> changes = settings(search).overrides(found.best().changes());
         RunDirectory directory = RunDirectory.prepare(
                 runOptions.out(),
                 scenarioOptions.load(changes),

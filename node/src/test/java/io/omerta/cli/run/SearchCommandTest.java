@@ -120,6 +120,55 @@ class SearchCommandTest {
         assertTrue(page.contains("--seed 41 --replications 6."), told);
     }
 
+    private static String varying(String settings) {
+        return SmallScenario.GOSSIP + "agents: {search: {method: evolution, runs: 12, vary: [" + settings
+                + "], objectives: [{maximize: network.sent}]}}\n";
+    }
+
+    /** The first value is what the scenario has, and is also the better one. */
+    @Test
+    void aKeyInsideAnotherThatIsVariedKeepsItsValue() {
+        String told = search(
+                varying("{key: workload.fanout, values: [5, 2]}, {key: workload, values:"
+                        + " ['{type: gossip, messages: 1, fanout: 1}', '{type: gossip, messages: 3, fanout: 1}']}"),
+                0);
+
+        assertTrue(
+                told.contains("--set 'workload={type: gossip, messages: 3, fanout: 1}' --set workload.fanout=5"), told);
+    }
+
+    @Test
+    void anotherTypeIsTriedWithoutTheKeysOfTheFirst() {
+        String told = search(
+                varying("{key: workload.fanout, values: [5, 2]}, {key: workload.type, values: [gossip, ping]}")
+                        .replaceFirst("duration: .*", "duration: 10 min"),
+                0);
+
+        assertTrue(told.substring(told.lastIndexOf("replay ")).contains("--set workload.type=ping"), told);
+    }
+
+    @Test
+    void valuesThatDoNotGoTogetherEndNoSearch() {
+        String told = search(
+                varying("{key: network.nodes, values: [40, 10]}, {key: 'faults[0].nodes.count', values: [1, 15]}")
+                        + "faults: [{type: crash, at: 1 s, duration: 1 s, nodes: {count: 1}}]\n",
+                0);
+
+        assertTrue(told.contains("of the search's tries do not go together"), told);
+        assertTrue(told.contains("--set network.nodes=10 --set 'faults[0].nodes.count=15'"), told);
+    }
+
+    @Test
+    void aKeyThatTheVariantSetsIsRefused() {
+        Transcript transcript = Transcript.ofFiles();
+        Path scenario = SmallScenario.write(
+                folder, "small.yaml", SEARCH + "variants: [{name: a}, {name: b, set: {workload.fanout: 2}}]\n");
+
+        assertEquals(3, Omerta.run(transcript.terminal(), "search", scenario.toString(), "--variant", "b"));
+        assertTrue(
+                transcript.err().contains("cannot vary workload.fanout: the variant \"b\" sets it"), transcript.err());
+    }
+
     private String search(String scenario, int code) {
         Transcript transcript = Transcript.ofFiles();
         String file = SmallScenario.write(folder, "small.yaml", scenario).toString();

@@ -140,7 +140,7 @@ final class Change {
         return ordered;
     }
 
-    private boolean replaces(Change other) {
+    boolean replaces(Change other) {
         String key = key();
         boolean ofKind =
                 path.size() > 1 && KIND_KEYS.contains(path.get(path.size() - 1).text());

@@ -45,6 +45,11 @@ public final class LostChanges {
                 .toList();
     }
 
+    /** Whether a variant has taken away the value that was given for a key. */
+    public boolean isLost(String key, String variant) {
+        return variantsByKey.getOrDefault(key, Set.of()).contains(variant);
+    }
+
     /** Forgets what variants do to some keys, because the caller puts them in again. */
     public void excuse(List<String> keys) {
         keys.forEach(variantsByKey::remove);

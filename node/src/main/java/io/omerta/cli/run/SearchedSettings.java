@@ -1,0 +1,53 @@
+package io.omerta.cli.run;
+
+import io.omerta.cli.options.ScenarioOptions;
+import io.omerta.scenarios.load.JointChanges;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.sim.agents.search.SearchSpec;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** How the settings of a search get into the scenario of the command line. */
+record SearchedSettings(ScenarioOptions scenarioOptions, SearchSpec search) {
+    /** Every value by itself, before time is spent on any. */
+    void refuseImpossible() {
+        for (SearchSpec.Setting setting : search.settings()) {
+            if (!setting.values().stream().allMatch(value -> scenarioOptions.takes(setting.key(), value))) {
+                throw new InvalidInputException(scenarioOptions.file() + ": the search cannot vary " + setting.key()
+                        + ": the variant \"" + scenarioOptions.variant() + "\" sets it, and would win;"
+                        + " take it out of the variant or of agents.search.vary");
+            }
+        }
+    }
+
+    /** The values that a search begins with, where the scenario has others. */
+    Map<String, String> beginning(Scenario scenario) {
+        Map<String, String> beginning = new LinkedHashMap<>();
+        for (SearchSpec.Setting setting : search.settings()) {
+            String first = setting.values().get(0);
+            Scenario changed = scenarioOptions.load(List.of(setting.key() + "=" + first));
+            if (!changed.resolvedYaml().equals(scenario.resolvedYaml())) {
+                beginning.put(setting.key(), first);
+            }
+        }
+        return beginning;
+    }
+
+    /** The arguments of --set that make a point; a setting that is not among the changes has its first value. */
+    List<String> overrides(Map<String, String> changes) {
+        Map<String, String> firsts = new LinkedHashMap<>();
+        search.settings()
+                .forEach(setting -> firsts.put(setting.key(), setting.values().get(0)));
+        List<String> all = JointChanges.of(changes, firsts);
+        try {
+            if (all.size() > changes.size()) {
+                scenarioOptions.load(all);
+            }
+            return all;
+        } catch (InvalidInputException noSuchKey) {
+            return JointChanges.of(changes, Map.of()); // an object of another type need not have the keys of the first
+        }
+    }
+}
