@@ -11,6 +11,7 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.InconclusiveRun;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
@@ -27,7 +28,6 @@ import io.omerta.sim.agents.search.Search;
 import io.omerta.sim.agents.search.Search.Found;
 import io.omerta.sim.agents.search.Search.Trial;
 import io.omerta.sim.agents.search.SearchSpec;
-import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
@@ -76,6 +76,7 @@ public final class SearchCommand implements Callable<Integer> {
                             ? ": the scenario has nothing to search for; see: omerta explain agents.search"
                             : ": a search is for one variant; choose it with --variant NAME"));
         }
+        EarlyRefusal.check(scenario);
         UnmeasuredMetric.refuse(
                 scenario,
                 search.objectives().stream().map(SearchSpec.Objective::metric).toList(),
@@ -151,10 +152,9 @@ public final class SearchCommand implements Callable<Integer> {
     private static double value(RunResult result, String metric) {
         return result.metrics().stream()
                 .filter(each -> each.name().equals(metric))
-                .map(Metric::estimate)
+                .mapToDouble(each -> each.estimate().value())
                 .findFirst()
-                .orElseThrow()
-                .value();
+                .orElse(Double.NaN); // a setting may put another workload in
     }
 
     /** The runs of one search. */
@@ -164,7 +164,7 @@ public final class SearchCommand implements Callable<Integer> {
         private final ProgressLine progress;
         private final CancellationToken cancellation;
 
-        /** Tries whose values are each valid, but not together; and the command of the first. */
+        /** Tries whose values are each valid, but not together or with the rest of the scenario; and the command of the first. */
         private int unfitCount;
 
         private String firstUnfit = "";
@@ -183,6 +183,7 @@ public final class SearchCommand implements Callable<Integer> {
             Scenario scenario;
             try {
                 scenario = scenarioOptions.load(changes);
+                EarlyRefusal.check(scenario);
             } catch (InvalidInputException unfit) {
                 firstUnfit = unfitCount++ == 0 ? commandLine(changes).ofRun() : firstUnfit;
                 return null;
@@ -198,11 +199,13 @@ public final class SearchCommand implements Callable<Integer> {
 
         /** It is not cancelled: all that was tried would be lost with it. */
         RunOutcome last(List<String> changes) {
-            return run(scenarioOptions.load(changes), changes, "", new CancellationToken());
+            Scenario scenario = scenarioOptions.load(changes);
+            EarlyRefusal.check(scenario);
+            return run(scenario, changes, "", new CancellationToken());
         }
 
         private RunOutcome run(Scenario scenario, List<String> changes, String place, CancellationToken token) {
-            return ScenarioRun.run(
+            return ScenarioRun.runChecked(
                     scenario,
                     runOptions.context(
                             commandLine(changes),

@@ -148,6 +148,14 @@ class SearchCommandTest {
     }
 
     @Test
+    void aTryThatDoesNotMeasureTheObjectiveIsNotTheBest() {
+        String told = search(
+                varying("{key: workload.type, values: [ping, gossip]}").replace("network.sent", "gossip.coverage"), 0);
+
+        assertFalse(told.substring(told.lastIndexOf("replay ")).contains("ping"), told);
+    }
+
+    @Test
     void valuesThatDoNotGoTogetherEndNoSearch() {
         String told = search(
                 varying("{key: network.nodes, values: [40, 10]}, {key: 'faults[0].nodes.count', values: [1, 15]}")

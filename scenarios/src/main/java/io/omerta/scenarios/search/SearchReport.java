@@ -15,6 +15,7 @@ import io.omerta.sim.record.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -74,23 +75,25 @@ public final class SearchReport {
                     + NumberText.significant(found.trials().get(0).metrics().get(0), 4) + ", with "
                     + changes(found.best())));
         }
-        Quantity best = measured(again.found(), objective);
-        String told = best.label() + ", on new seeds: " + text(best);
+        String label = measured(again.found(), objective).map(Quantity::label).orElse(objective.metric());
+        String told = label + ", on new seeds: " + text(again.found(), objective);
         return found.best().equals(found.trials().get(0))
                 ? Sentence.of(List.of(told, "the search found nothing better than its beginning"))
-                : Sentence.of(List.of(told + " instead of " + text(measured(again.beginning(), objective)) + ", with "
+                : Sentence.of(List.of(told + " instead of " + text(again.beginning(), objective) + ", with "
                         + changes(found.best())));
     }
 
-    private static Quantity measured(RunResult result, Objective objective) {
+    /** Empty if a setting has put in a workload that does not measure it. */
+    private static Optional<Quantity> measured(RunResult result, Objective objective) {
         return Quantity.of(result.metrics()).stream()
                 .filter(quantity -> quantity.name().equals(objective.metric()))
-                .findFirst()
-                .orElseThrow();
+                .findFirst();
     }
 
-    private static String text(Quantity quantity) {
-        return quantity.text(quantity.values().get(0));
+    private static String text(RunResult result, Objective objective) {
+        return measured(result, objective)
+                .map(quantity -> quantity.text(quantity.values().get(0)))
+                .orElse(NumberText.NOT_OBSERVED);
     }
 
     private static Table table(SearchSpec spec, Found found, SecondLook again) {
@@ -137,7 +140,7 @@ public final class SearchReport {
 
     private static List<String> row(SearchSpec spec, Trial trial, RunResult result) {
         List<String> row = new ArrayList<>(List.of(changes(trial)));
-        spec.objectives().forEach(objective -> row.add(text(measured(result, objective))));
+        spec.objectives().forEach(objective -> row.add(text(result, objective)));
         return row;
     }
 
