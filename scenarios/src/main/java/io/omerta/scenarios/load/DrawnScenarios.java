@@ -54,12 +54,30 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
     /** What is drawn for each setting, and for those that change together with it. */
     private Map<String, String> values(long seed) {
         Map<String, String> values = new LinkedHashMap<>();
-        for (Sweep.Axis axis : vary) {
-            int choice = choice(seed, axis);
-            values.put(axis.key(), axis.values().get(choice));
-            axis.companions().forEach((key, others) -> values.put(key, others.get(choice)));
-        }
+        vary.forEach(axis -> values.putAll(values(axis, choice(seed, axis))));
         return values;
+    }
+
+    private static Map<String, String> values(Sweep.Axis axis, int choice) {
+        Map<String, String> values = new LinkedHashMap<>();
+        values.put(axis.key(), axis.values().get(choice));
+        axis.companions().forEach((key, others) -> values.put(key, others.get(choice)));
+        return values;
+    }
+
+    @Override
+    public Map<String, Scenario> options(String prefix) {
+        Map<String, Scenario> options = new LinkedHashMap<>();
+        for (Sweep.Axis axis : vary) {
+            boolean isWanted = SweepSchema.keys(List.of(axis)).stream().anyMatch(key -> key.startsWith(prefix));
+            for (int i = 0; isWanted && i < axis.values().size() && options.size() < MOST_TRIED; i++) {
+                Scenario option = whole.with(values(axis, i)).load();
+                if (option != null) {
+                    options.put(axis.key() + ": " + axis.values().get(i), option);
+                }
+            }
+        }
+        return options;
     }
 
     /** Values are put in while nothing is missing: a key names an element by its place in the whole list. */

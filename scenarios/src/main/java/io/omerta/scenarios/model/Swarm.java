@@ -1,6 +1,7 @@
 package io.omerta.scenarios.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 /**
@@ -31,6 +32,16 @@ public interface Swarm {
      */
     default void check(LongStream seeds) {
         seeds.forEach(this::draw);
+    }
+
+    /**
+     * The scenario with one value drawn and nothing left out, for each value or, of very many, for the first hundreds.
+     *
+     * @param prefix with which the keys begin whose values are wanted
+     * @return by what is drawn, in the words of {@link #choices}
+     */
+    default Map<String, Scenario> options(String prefix) {
+        return Map.of();
     }
 
     /** A sentence for each thing that it is told to draw and that changes no replication. */

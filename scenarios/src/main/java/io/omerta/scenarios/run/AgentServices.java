@@ -3,7 +3,11 @@ package io.omerta.scenarios.run;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.agents.llm.Conversations;
+import io.omerta.sim.agents.node.AgentSpec;
+import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.agents.policy.RecordedDecision;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -15,7 +19,21 @@ import java.util.function.Consumer;
 record AgentServices(Conversations conversations, Consumer<RecordedDecision> log) {
     /** Whether a scenario has agents: then a replication that is broken off may have spent budgets or told decisions. */
     static boolean areUsedBy(Scenario scenario) {
-        return scenario.subject() instanceof Subject.Mesh mesh && !mesh.agents().isEmpty();
+        return !agentsOf(scenario).isEmpty();
+    }
+
+    /** Its agents, and those that its swarm may draw in their place. */
+    static AgentsSpec agentsOf(Scenario scenario) {
+        AgentsSpec own = scenario.subject() instanceof Subject.Mesh mesh ? mesh.agents() : AgentsSpec.NONE;
+        if (scenario.swarm() == null) {
+            return own;
+        }
+        List<AgentSpec> all = new ArrayList<>(own.members());
+        scenario.swarm()
+                .options("agents")
+                .values()
+                .forEach(option -> all.addAll(agentsOf(option).members()));
+        return new AgentsSpec(all, own.conversations(), own.search());
     }
 
     /** Recorded answers only, and nobody listens. */

@@ -1,7 +1,6 @@
 package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.agents.decision.Mind.Evidence;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Metric;
@@ -11,8 +10,7 @@ import java.util.stream.Collectors;
 /** Marks figures that rest on decisions of agents, so that nobody takes a script or a recording for a living model. */
 record EvidenceBadge(List<Evidence> evidence) {
     static EvidenceBadge of(Scenario scenario) {
-        return new EvidenceBadge(
-                scenario.subject() instanceof Subject.Mesh mesh ? mesh.agents().evidence() : List.of());
+        return new EvidenceBadge(AgentServices.agentsOf(scenario).evidence());
     }
 
     private String words() {

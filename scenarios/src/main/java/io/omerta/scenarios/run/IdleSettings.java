@@ -2,6 +2,7 @@ package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.model.Swarm;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelection;
@@ -42,9 +43,6 @@ public final class IdleSettings {
 
     private static List<String> in(Scenario scenario) {
         List<String> idle = new ArrayList<>();
-        if (scenario.swarm() != null) {
-            idle.addAll(scenario.swarm().idleSettings());
-        }
         if (scenario.warmUpNanos() > 0) {
             addWarmUp(UnmeasuredMetric.model(scenario).model(), idle);
         }
@@ -59,7 +57,24 @@ public final class IdleSettings {
         } else if (scenario.subject() instanceof Subject.Economy economy) {
             idle.addAll(economy.study().idleSettings());
         }
+        if (scenario.swarm() != null) {
+            addDrawn(scenario.swarm(), idle);
+        }
         return idle;
+    }
+
+    /** What holds of the scenario as it stands has been said; the rest is said of the first value that it holds of. */
+    private static void addDrawn(Swarm swarm, List<String> idle) {
+        List<String> said = new ArrayList<>(idle);
+        idle.addAll(swarm.idleSettings());
+        swarm.options("").forEach((drawn, option) -> {
+            for (String sentence : in(option)) {
+                if (!said.contains(sentence)) {
+                    said.add(sentence);
+                    idle.add("where the swarm draws " + drawn + ", " + sentence);
+                }
+            }
+        });
     }
 
     private static void addLateMoves(PaymentsSpec spec, List<String> idle) {

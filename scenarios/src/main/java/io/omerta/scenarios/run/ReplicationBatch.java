@@ -123,8 +123,8 @@ public final class ReplicationBatch {
     private synchronized Conversations shared(Scenario scenario) {
         return conversations.computeIfAbsent(
                 scenario,
-                any -> any.subject() instanceof Subject.Mesh mesh
-                        ? ModelAccess.open(mesh.agents(), System::getenv)
+                any -> any.subject() instanceof Subject.Mesh
+                        ? ModelAccess.open(AgentServices.agentsOf(any), System::getenv)
                         : new Conversations(Conversations.Rules.NONE, null));
     }
 

@@ -106,9 +106,9 @@ public final class ScenarioRun {
     }
 
     private void runPart(String variant, Scenario part, int completedBefore, int total) {
-        AgentServices agents = part.subject() instanceof Subject.Mesh mesh
+        AgentServices agents = part.subject() instanceof Subject.Mesh
                 ? new AgentServices(
-                        ModelAccess.open(mesh.agents(), System::getenv),
+                        ModelAccess.open(AgentServices.agentsOf(part), System::getenv),
                         decisions.computeIfAbsent(variant, any -> new ConcurrentLinkedQueue<>())::add)
                 : AgentServices.recorded(part);
         List<ReplicationFindings> findings = new ArrayList<>();

@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Swarm;
+import io.omerta.sim.agents.decision.Mind.Evidence;
 import io.omerta.sim.random.RandomStreams;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -146,6 +150,38 @@ class SwarmTest {
         assertTrue(warnings.get(0).contains("for expect[0].at_least has no effect"), warnings::toString);
         assertTrue(warnings.get(1).contains("nothing to leave out of faults"), warnings::toString);
         assertEquals(List.of(), IdleSettings.of(Runs.scenario(SWARM)));
+    }
+
+    @Test
+    void whatOneValueLeavesWithoutEffectIsWarnedOf() {
+        Scenario scenario = Runs.scenario(
+                SWARM,
+                "faults[0].nodes={fraction: 0.02}",
+                "swarm={vary: [{key: network.nodes, values: [60, 10, 12]}]}");
+
+        List<String> warnings = IdleSettings.of(scenario);
+
+        assertTrue(
+                warnings.get(0).contains("where the swarm draws network.nodes: 10, faults[0] has no node"),
+                warnings::toString);
+    }
+
+    @Test
+    void aMindThatIsDrawnIsKnownBeforeTheRun() throws IOException {
+        Path file = Path.of("agents/consumer.yaml");
+        String text = ScenarioDraft.of(Files.readString(file), file.resolveSibling(""))
+                .with("agents.members[0].decides", "{type: honest}")
+                .with(
+                        "swarm",
+                        "{vary: [{key: 'agents.members[0].decides',"
+                                + " values: ['{type: honest}', '{type: llm, model: any, goal: Rent.}']}]}")
+                .text();
+
+        Scenario scenario = ScenarioLoader.loadText("drawn.yaml", text, file.resolveSibling(""), List.of());
+
+        assertEquals(
+                List.of(Evidence.SCRIPTED, Evidence.SYNTHETIC),
+                EvidenceBadge.of(scenario).evidence());
     }
 
     /** A new option leaves alone what was drawn before. */
