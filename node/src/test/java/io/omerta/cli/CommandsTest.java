@@ -124,6 +124,15 @@ class CommandsTest {
         assertTrue(transcript.err().contains("workload.fanout has no effect in the sweep"), transcript.err());
     }
 
+    @Test
+    void whatASwarmMayLeaveOutCanBeSetWithoutAWarning() {
+        String file = gossip(SmallScenario.GOSSIP
+                + "faults: [{type: loss, at: 0 s, nodes: all, probability: 0.1}]\nswarm: {omit: [faults]}\n");
+
+        assertEquals(0, run("validate", file, "--set=faults[0].probability=0.2"));
+        assertEquals("", transcript.err());
+    }
+
     private void assertWarned(String warning, String... arguments) {
         assertEquals(
                 0,

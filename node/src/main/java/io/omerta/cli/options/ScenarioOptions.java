@@ -98,7 +98,7 @@ public final class ScenarioOptions {
      *
      * @throws InvalidInputException if it is not valid
      */
-    public boolean takes(String key, String value) {
+    boolean takes(String key, String value) {
         LostChanges lost = new LostChanges();
         load(List.of(key + "=" + value), false, lost);
         return !lost.isLost(key, variant());

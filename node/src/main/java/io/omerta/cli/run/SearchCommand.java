@@ -1,6 +1,7 @@
 package io.omerta.cli.run;
 
 import io.omerta.cli.options.ScenarioOptions;
+import io.omerta.cli.options.SearchedSettings;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
 import io.omerta.cli.process.ProgramIdentity;
@@ -10,7 +11,6 @@ import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.InconclusiveRun;
 import io.omerta.scenarios.run.RunCommandLine;
@@ -18,7 +18,6 @@ import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
-import io.omerta.scenarios.run.UnmeasuredMetric;
 import io.omerta.scenarios.run.Warnings;
 import io.omerta.scenarios.search.OtherViolations;
 import io.omerta.scenarios.search.SearchReport;
@@ -68,27 +67,18 @@ public final class SearchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Scenario scenario = scenarioOptions.load();
-        SearchSpec search =
-                scenario.subject() instanceof Subject.Mesh mesh ? mesh.agents().search() : null;
-        if (search == null || !scenario.variants().isEmpty()) {
+        SearchedSettings settings = SearchedSettings.of(scenarioOptions, scenario);
+        if (settings == null || !scenario.variants().isEmpty()) {
             throw new InvalidInputException(scenarioOptions.file()
-                    + (search == null
+                    + (settings == null
                             ? ": the scenario has nothing to search for; see: omerta explain agents.search"
                             : ": a search is for one variant; choose it with --variant NAME"));
         }
         EarlyRefusal.check(scenario);
-        UnmeasuredMetric.refuse(
-                scenario,
-                search.objectives().stream().map(SearchSpec.Objective::metric).toList(),
-                "\"agents.search\"");
-        settings(search).refuseImpossible();
+        settings.refuseImpossible(scenario);
         try (Interruption interruption = new Interruption(terminal)) {
-            return run(scenario, search, interruption.token()).code();
+            return run(scenario, settings, interruption.token()).code();
         }
-    }
-
-    private SearchedSettings settings(SearchSpec search) {
-        return new SearchedSettings(scenarioOptions, search);
     }
 
     private static Map<String, String> from(Map<String, String> beginning, Map<String, String> changes) {
@@ -101,16 +91,18 @@ public final class SearchCommand implements Callable<Integer> {
         return new Trial(from(beginning, trial.changes()), trial.metrics(), trial.runs());
     }
 
-    private CliExit run(Scenario scenario, SearchSpec search, CancellationToken cancellation) throws IOException {
+    private CliExit run(Scenario scenario, SearchedSettings settings, CancellationToken cancellation)
+            throws IOException {
+        SearchSpec search = settings.search();
         SearchTries tries = new SearchTries(search);
-        Map<String, String> beginning = settings(search).beginning(scenario);
+        Map<String, String> beginning = settings.beginning(scenario);
         try (ProgressLine progress = new ProgressLine(terminal)) {
             Runs runs = new Runs(progress, cancellation);
             int[] begun = new int[1];
             Found departures = Search.of(search, scenario.seed(), (departure, repetition) -> {
                 Map<String, String> changes = from(beginning, departure);
                 long seed = scenario.seed() + repetition;
-                List<String> all = new ArrayList<>(settings(search).overrides(changes));
+                List<String> all = new ArrayList<>(settings.overrides(changes));
                 if (repetition > 0) {
                     all.add("seed=" + seed);
                 }
@@ -137,8 +129,8 @@ public final class SearchCommand implements Callable<Integer> {
                     found,
                     scenario.seed(),
                     scenario.replications(),
-                    changes -> runs.attempt(settings(search).overrides(changes), "on new seeds: "));
-            return show(search, found, again, tries, runs);
+                    changes -> runs.attempt(settings.overrides(changes), "on new seeds: "));
+            return show(settings, found, again, tries, runs);
         }
     }
 
@@ -239,17 +231,18 @@ public final class SearchCommand implements Callable<Integer> {
     }
 
     /** The scenario with what was found: a run like any other, with the way to it. */
-    private CliExit show(SearchSpec search, Found found, @Nullable SecondLook again, SearchTries tries, Runs runs)
+    private CliExit show(
+            SearchedSettings settings, Found found, @Nullable SecondLook again, SearchTries tries, Runs runs)
             throws IOException {
-        List<String> changes = settings(search).overrides(found.best().changes());
+        List<String> changes = settings.overrides(found.best().changes());
         RunDirectory directory = RunDirectory.prepare(
                 runOptions.out(),
                 scenarioOptions.load(changes),
                 "search " + scenarioOptions.variant() + " " + ProgramIdentity.of(runs.build));
         try (ResultWriting writing = new ResultWriting()) {
             RunOutcome outcome = runs.last(changes);
-            RunOutcome whole = outcome.with(
-                    SearchReport.of(outcome.result(), search, found, again, runs.warnings(outcome.result())));
+            RunOutcome whole = outcome.with(SearchReport.of(
+                    outcome.result(), settings.search(), found, again, runs.warnings(outcome.result())));
             tries.write(directory.draft(), found);
             Path finished = directory.finish(whole, scenarioOptions.file().toString());
             return runOptions.finish(terminal, whole.result(), finished);

@@ -1,6 +1,7 @@
 package io.omerta.cli.scenario;
 
 import io.omerta.cli.options.ScenarioOptions;
+import io.omerta.cli.options.SearchedSettings;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.model.Scenario;
@@ -33,6 +34,10 @@ public final class ValidateCommand implements Callable<Integer> {
     public Integer call() {
         Scenario scenario = scenarioOptions.loadWithSweep(false);
         EarlyRefusal.check(scenario);
+        SearchedSettings search = SearchedSettings.of(scenarioOptions, scenario);
+        if (search != null) {
+            search.refuseImpossible(scenario);
+        }
         if (showConfig) {
             terminal.out().stream().print(scenario.resolvedYaml());
         } else {

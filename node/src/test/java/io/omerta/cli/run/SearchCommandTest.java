@@ -167,6 +167,15 @@ class SearchCommandTest {
     }
 
     @Test
+    void validateLooksAtTheSearchToo() {
+        Transcript transcript = Transcript.ofFiles();
+        Path scenario = SmallScenario.write(folder, "small.yaml", varying("{key: network.nodse, values: [5, 6]}"));
+
+        assertEquals(3, Omerta.run(transcript.terminal(), "validate", scenario.toString()));
+        assertTrue(transcript.err().contains("unknown key \"nodse\""), transcript.err());
+    }
+
+    @Test
     void aKeyThatTheVariantSetsIsRefused() {
         Transcript transcript = Transcript.ofFiles();
         Path scenario = SmallScenario.write(

@@ -160,7 +160,8 @@ public final class ScenarioLoader {
         if (swarm != null) {
             points(
                     swarm.alone(),
-                    Objects.requireNonNull(Place.of(ScenarioSchema.SWARM_KEY).changed(tree, any -> null)));
+                    Objects.requireNonNull(Place.of(ScenarioSchema.SWARM_KEY).changed(tree, any -> null)),
+                    drawn -> {});
         }
         Refusal.ofAny(problems);
         return ScenarioSchema.assemble(
@@ -210,14 +211,14 @@ public final class ScenarioLoader {
         }
         SensitivitySchema.Draft asked = draft.sensitivity();
         if (asked == null) {
-            return new Sweep(draft.axes(), null, draft.metrics(), points(draft.points(), tree));
+            return new Sweep(draft.axes(), null, draft.metrics(), points(draft.points(), tree, lost::inPoint));
         }
         Sensitivity sensitivity = asked.sensitivity(ScenarioSchema.seed(fields));
         List<ScenarioSchema.VariantDraft> drafts = asked.points(sensitivity.points(), draft.span());
         if (!pointsOnDemand) {
-            return new Sweep(List.of(), sensitivity, draft.metrics(), points(drafts, tree));
+            return new Sweep(List.of(), sensitivity, draft.metrics(), points(drafts, tree, lost::inPoint));
         }
-        points(asked.points(sensitivity.corners(), draft.span()), tree);
+        points(asked.points(sensitivity.corners(), draft.span()), tree, lost::inPoint);
         List<InputFile> own = List.copyOf(inputs);
         return new Sweep(
                 List.of(), sensitivity, draft.metrics(), new PointsOnDemand(drafts.size(), point -> new ScenarioLoader(
@@ -233,10 +234,10 @@ public final class ScenarioLoader {
         return Objects.requireNonNull(point);
     }
 
-    private List<Variant> points(List<ScenarioSchema.VariantDraft> drafts, YamlNode tree) {
+    private List<Variant> points(List<ScenarioSchema.VariantDraft> drafts, YamlNode tree, Consumer<YamlNode> shown) {
         List<Variant> points = new ArrayList<>();
         for (ScenarioSchema.VariantDraft draft : drafts) {
-            Variant point = variant(draft, tree, lost::inPoint);
+            Variant point = variant(draft, tree, shown);
             if (point == null) {
                 break; // one problem stands for those that its neighbours would have
             }

@@ -1,18 +1,39 @@
-package io.omerta.cli.run;
+package io.omerta.cli.options;
 
-import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.scenarios.load.JointChanges;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.UnmeasuredMetric;
 import io.omerta.sim.agents.search.SearchSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** How the settings of a search get into the scenario of the command line. */
-record SearchedSettings(ScenarioOptions scenarioOptions, SearchSpec search) {
-    /** Every value by itself, before time is spent on any. */
-    void refuseImpossible() {
+public record SearchedSettings(ScenarioOptions scenarioOptions, SearchSpec search) {
+    /** Null if the scenario has no search. */
+    public static @Nullable SearchedSettings of(ScenarioOptions options, Scenario scenario) {
+        SearchSpec search =
+                scenario.subject() instanceof Subject.Mesh mesh ? mesh.agents().search() : null;
+        return search == null ? null : new SearchedSettings(options, search);
+    }
+
+    /**
+     * Checks the objectives, and every value by itself, before time is spent on any.
+     *
+     * @throws InvalidInputException if one is not valid, or would have no effect
+     */
+    public void refuseImpossible(Scenario scenario) {
+        if (scenario.variants().isEmpty()) {
+            UnmeasuredMetric.refuse(
+                    scenario,
+                    search.objectives().stream()
+                            .map(SearchSpec.Objective::metric)
+                            .toList(),
+                    "\"agents.search\"");
+        }
         for (SearchSpec.Setting setting : search.settings()) {
             if (!setting.values().stream().allMatch(value -> scenarioOptions.takes(setting.key(), value))) {
                 throw new InvalidInputException(scenarioOptions.file() + ": the search cannot vary " + setting.key()
@@ -23,7 +44,7 @@ record SearchedSettings(ScenarioOptions scenarioOptions, SearchSpec search) {
     }
 
     /** The values that a search begins with, where the scenario has others. */
-    Map<String, String> beginning(Scenario scenario) {
+    public Map<String, String> beginning(Scenario scenario) {
         Map<String, String> beginning = new LinkedHashMap<>();
         for (SearchSpec.Setting setting : search.settings()) {
             String first = setting.values().get(0);
@@ -36,7 +57,7 @@ record SearchedSettings(ScenarioOptions scenarioOptions, SearchSpec search) {
     }
 
     /** The arguments of --set that make a point; a setting that is not among the changes has its first value. */
-    List<String> overrides(Map<String, String> changes) {
+    public List<String> overrides(Map<String, String> changes) {
         Map<String, String> firsts = new LinkedHashMap<>();
         search.settings()
                 .forEach(setting -> firsts.put(setting.key(), setting.values().get(0)));
