@@ -9,6 +9,7 @@ import io.omerta.cli.SmallScenario;
 import io.omerta.cli.Transcript;
 import io.omerta.reports.RunReport;
 import io.omerta.scenarios.suite.AttackRecord;
+import io.omerta.scenarios.suite.AttackResult;
 import io.omerta.sim.record.Table;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,6 +86,23 @@ class AttackSuiteTest {
                                 "resisted:\n    - {id: soon, metric: gossip.t50, over: every, at_most: 1 min}\n"));
         assertEquals(0, suite(), transcript.err());
         assertEquals("below 84.2 %", allAtOnce());
+    }
+
+    @Test
+    void aVariantIsMeasuredByTheMetricThatItNamesItself() {
+        SmallScenario.write(
+                attacks,
+                "one.yaml",
+                SILENCE.formatted("Silence", "8, attack.measures.return: gossip.t50", "A1")
+                        + "  measures: {return: gossip.coverage}\n");
+
+        assertEquals(0, suite(), transcript.err());
+
+        assertEquals(
+                List.of("ms", ""),
+                AttackRecord.read(folder.resolve("out/latest")).attacks().get(0).measures().stream()
+                        .map(AttackResult.Measure::unit)
+                        .toList());
     }
 
     private String allAtOnce() throws Exception {

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.suite;
 
 import io.omerta.scenarios.load.AttackFolder.Entry;
+import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.run.AttackTrial;
 import io.omerta.scenarios.run.Occurrences;
 import io.omerta.scenarios.run.RunOutcome;
@@ -12,6 +13,7 @@ import io.omerta.sim.stats.EmpiricalDistribution;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -143,7 +145,9 @@ public record AttackResult(
         List<Measure> measures = new ArrayList<>();
         for (AttackTrial trial : outcome.attacks()) {
             String prefix = trial.variant().isEmpty() ? "" : trial.variant() + "/";
-            entry.attack().measures().forEach((name, metric) -> result.metrics().stream()
+            Attack own = Objects.requireNonNull(
+                    entry.scenario().variant(trial.variant()).attack());
+            own.measures().forEach((name, metric) -> result.metrics().stream()
                     .filter(candidate -> candidate.name().equals(prefix + metric))
                     .forEach(found -> measures.add(Measure.of(name, trial.variant(), found))));
         }
