@@ -85,6 +85,13 @@ public final class HuntCommand implements Callable<Integer> {
         Scenario scenario = scenarioOptions.load();
         refuse(scenario);
         IdleSettings.of(scenario).forEach(terminal.err()::println);
+        if (scenario.swarm() != null
+                || scenario.variants().stream().anyMatch(each -> each.scenario().swarm() != null)) {
+            terminal.err()
+                    .println(
+                            Warnings.note("a hunt draws nothing of the swarm: it begins with the scenario as it stands;"
+                                    + " to hunt with other values, make them variants"));
+        }
         try (Interruption interruption = new Interruption(terminal);
                 ProgressLine progress = new ProgressLine(terminal);
                 HuntTries tries = new HuntTries(tries(scenario))) {

@@ -63,6 +63,13 @@ class HuntCommandTest {
     }
 
     @Test
+    void aHuntSaysThatItLeavesTheSwarmOut() {
+        run("hunt", PREY + "swarm: {vary: [{key: workload.fanout, values: [2, 3]}]}\n", "--runs=1", "--to={}/f.yaml");
+
+        assertTrue(transcript.err().contains("a hunt draws nothing of the swarm"), transcript.err());
+    }
+
+    @Test
     void whatIsFoundRunsAsAScenario() {
         assertEquals(1, run("hunt", FAILING, "--runs", "5", "--to", "{}/found.yaml"), transcript.err());
 

@@ -19,7 +19,9 @@ public final class EarlyEnds {
         if (cut.isEmpty()) {
             return List.of();
         }
-        Long duration = scenario.durationNanos();
+        boolean isDrawn = scenario.swarm() != null
+                && !scenario.swarm().options("duration").isEmpty();
+        Long duration = isDrawn ? null : scenario.durationNanos();
         return List.of((undone.size() == 1 ? "the run" : cut.size() + " of " + undone.size() + " replications")
                 + (cut.size() == 1 ? " ended without " : " ended early, the first without ") + cut.get(0)
                 + "; the results are of the time until then"

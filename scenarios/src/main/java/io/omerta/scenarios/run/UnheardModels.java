@@ -19,17 +19,21 @@ final class UnheardModels {
         if (!(scenario.subject() instanceof Subject.Mesh mesh)) {
             return List.of();
         }
-        List<AgentSpec> members = mesh.agents().members();
+        List<String> asking = AgentServices.agentsOf(scenario).members().stream()
+                .filter(member -> member.mind() instanceof LlmMind)
+                .map(AgentSpec::name)
+                .distinct()
+                .toList();
         List<String> sentences = new ArrayList<>();
-        for (AgentSpec member : members) {
-            String metrics = members.size() > 1 ? "agents." + member.name() : "agents";
-            long unusable = member.mind() instanceof LlmMind ? sum(study, metrics + ".invalid") : 0;
+        for (String name : asking) {
+            String metrics = mesh.agents().members().size() > 1 ? "agents." + name : "agents";
+            long unusable = sum(study, metrics + ".invalid");
             if (unusable > 0) {
                 sentences.add(String.format(
                         Locale.ROOT,
                         "the language model of agent %s gave nothing that could be carried out in %,d of %,d decisions, and the"
                                 + " fallback decided instead; with \"fallback: fail\" the run says why",
-                        member.name(),
+                        name,
                         unusable,
                         sum(study, metrics + ".decisions")));
             }

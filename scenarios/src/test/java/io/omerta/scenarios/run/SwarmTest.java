@@ -184,6 +184,15 @@ class SwarmTest {
                 EvidenceBadge.of(scenario).evidence());
     }
 
+    @Test
+    void aDurationThatIsDrawnIsNotNamedAsThatOfAll() {
+        Scenario scenario = Runs.scenario(SWARM + "duration: 1 min\n", "swarm.vary=[{key: duration, values: [9 s]}]");
+
+        assertEquals(
+                List.of("the run ended without 5 rumours; the results are of the time until then"),
+                EarlyEnds.of(scenario, List.of("5 rumours")));
+    }
+
     /** A new option leaves alone what was drawn before. */
     @Test
     void anotherOptionChangesNoOtherChoice() {
