@@ -17,13 +17,28 @@ final class PluginClasses {
 
     /** A jar or a folder of classes that is made of what the plug-in held when it was read. */
     static Path of(PluginContent plugin) throws IOException {
+        if (!plugin.isFolder() && !plugin.isSource()) {
+            return jar(plugin);
+        }
+        Path copy = copy(plugin);
+        return plugin.isSource() ? PluginSources.compile(copy) : copy;
+    }
+
+    private static Path copy(PluginContent plugin) throws IOException {
         Path room = TemporaryFolder.create();
         Path copy = plugin.isFolder() ? room : room.resolve(plugin.path().getFileName());
         plugin.copyTo(copy);
-        if (plugin.isSource()) {
-            return PluginSources.compile(copy);
+        return copy;
+    }
+
+    private static Path jar(PluginContent plugin) {
+        Path inPlace = plugin.path().toAbsolutePath();
+        try {
+            Path copy = copy(plugin);
+            return namesLibraries(copy) ? inPlace : copy;
+        } catch (IOException noRoom) {
+            return inPlace; // it runs where no temporary file can be written, too
         }
-        return !plugin.isFolder() && namesLibraries(copy) ? plugin.path().toAbsolutePath() : copy;
     }
 
     /** Such a jar has to stay where it is: they are found from there. */
