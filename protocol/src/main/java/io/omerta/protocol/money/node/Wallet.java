@@ -12,7 +12,9 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The money of a peer as its owner wants to see it, by what counts there now.
@@ -75,12 +77,24 @@ public record Wallet(
      * @param depositsMicros their stamps, as far as they have not come back yet
      */
     public record Charges(long feesMicros, long depositsMicros) {
-        /** @param locks of the peer's own account, as its chain records them */
+        /**
+         * Those in the books count too: a restored chain may lack its last blocks, whose locks others have told of.
+         *
+         * @param locks of the peer's own account, as its chain records them
+         */
         public static Charges of(MoneyNode node, List<Struct> locks) {
+            Map<Hash, MoneyLock> own = new LinkedHashMap<>();
+            locks.stream().map(node.reader()::lock).forEach(lock -> own.putIfAbsent(lock.id(), lock));
+            for (Held held : node.held().all()) {
+                Hash id = held.lock.id();
+                if (held.lock.account().equals(node.identity().peerId())
+                        && node.books().isUncontested(id)) {
+                    own.putIfAbsent(id, held.lock);
+                }
+            }
             long fees = 0;
             long deposits = 0;
-            for (MoneyLock lock :
-                    locks.stream().distinct().map(node.reader()::lock).toList()) {
+            for (MoneyLock lock : own.values()) {
                 fees += lock.feesMicros(node.terms());
                 deposits += lock.holdsStamp(node.nowSeconds()) ? node.terms().stampMicros() : 0;
             }

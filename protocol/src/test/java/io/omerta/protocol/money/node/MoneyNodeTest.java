@@ -453,6 +453,19 @@ class MoneyNodeTest {
     }
 
     @Test
+    void aLockThatTheChainHasLostIsChargedLikeOneThatItHas() {
+        Struct lock = owner.lock(null, 5, AMOUNT);
+        owner.hear(lock);
+        mesh.runMinutes(1);
+
+        Wallet.Charges recorded = Wallet.Charges.of(owner.money, List.of((Struct) lock.get(0)));
+
+        assertEquals(mesh.terms.stampMicros(), recorded.depositsMicros());
+        assertEquals(recorded, Wallet.Charges.of(owner.money, List.of()));
+        assertEquals(new Wallet.Charges(0, 0), Wallet.Charges.of(provider.money, List.of()));
+    }
+
+    @Test
     void aWalletSaysThatAllOfAnOldLockCountsOnlyWhenItCanBeSpent() {
         Struct lock = owner.lock(null, 5, AMOUNT);
         owner.hear(lock);
