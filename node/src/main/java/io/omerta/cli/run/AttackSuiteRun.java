@@ -9,7 +9,6 @@ import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.load.AttackFolder;
 import io.omerta.scenarios.load.AttackFolder.Entry;
 import io.omerta.scenarios.model.Suite;
-import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.TraceHash;
@@ -61,7 +60,7 @@ final class AttackSuiteRun {
     CliExit call() throws IOException {
         List<Entry> all = AttackFolder.load(folder, series.overrides(), only);
         List<Entry> entries = current(all);
-        entries.forEach(entry -> EarlyRefusal.check(entry.scenario()));
+        entries.forEach(entry -> series.check(entry.scenario()));
         AttackRecord before = baseline == null ? null : AttackRecord.read(baseline);
         if (baseline != null && before != null) {
             BaselineComparison.requireCommon(

@@ -7,13 +7,17 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.data.RunData;
+import io.omerta.scenarios.load.LostChanges;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Suite;
+import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
+import io.omerta.scenarios.run.Warnings;
 import io.omerta.scenarios.suite.SuiteReport.Member;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
@@ -38,6 +42,25 @@ record ScenarioSeries(
         BuildInfo build) {
     /** A scenario and the file that it was read from. */
     record Item(Path file, Scenario scenario) {}
+
+    /**
+     * Has to be asked of each before it is run.
+     *
+     * @throws io.omerta.scenarios.model.InvalidInputException with what would end its run
+     */
+    void check(Scenario scenario) {
+        EarlyRefusal.check(scenario);
+        for (String override : overrides) {
+            String key = override.substring(0, override.indexOf('='));
+            List<String> own = scenario.variants().stream()
+                    .filter(variant -> variant.changes().containsKey(key))
+                    .map(Variant::name)
+                    .toList();
+            if (!own.isEmpty()) {
+                terminal.err().println(Warnings.note(scenario.name() + ": " + LostChanges.ofVariants(key, own)));
+            }
+        }
+    }
 
     /**
      * Runs a part of their replications if that is what was asked for.
@@ -97,7 +120,7 @@ record ScenarioSeries(
             Item item, String place, String program, CancellationToken cancellation, ProgressLine progress) {
         RunDirectory directory = RunDirectory.prepare(runOptions.out(), item.scenario(), program);
         try {
-            RunOutcome outcome = ScenarioRun.run(
+            RunOutcome outcome = ScenarioRun.runChecked(
                     item.scenario(),
                     runOptions
                             .context(

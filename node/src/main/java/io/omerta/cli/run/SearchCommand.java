@@ -190,8 +190,7 @@ public final class SearchCommand implements Callable<Integer> {
         }
 
         /** It is not cancelled: all that was tried would be lost with it. */
-        RunOutcome last(List<String> changes) {
-            Scenario scenario = scenarioOptions.load(changes);
+        RunOutcome last(Scenario scenario, List<String> changes) {
             EarlyRefusal.check(scenario);
             return run(scenario, changes, "", new CancellationToken());
         }
@@ -235,12 +234,11 @@ public final class SearchCommand implements Callable<Integer> {
             SearchedSettings settings, Found found, @Nullable SecondLook again, SearchTries tries, Runs runs)
             throws IOException {
         List<String> changes = settings.overrides(found.best().changes());
+        Scenario best = scenarioOptions.load(changes);
         RunDirectory directory = RunDirectory.prepare(
-                runOptions.out(),
-                scenarioOptions.load(changes),
-                "search " + scenarioOptions.variant() + " " + ProgramIdentity.of(runs.build));
+                runOptions.out(), best, "search " + scenarioOptions.variant() + " " + ProgramIdentity.of(runs.build));
         try (ResultWriting writing = new ResultWriting()) {
-            RunOutcome outcome = runs.last(changes);
+            RunOutcome outcome = runs.last(best, changes);
             RunOutcome whole = outcome.with(SearchReport.of(
                     outcome.result(), settings.search(), found, again, runs.warnings(outcome.result())));
             tries.write(directory.draft(), found);

@@ -10,7 +10,6 @@ import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Suite;
-import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
 import io.omerta.scenarios.suite.SuiteReport;
@@ -102,7 +101,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
                     + " is for a folder of attacks, and " + path + " is none");
         }
         Suite suite = SuiteLoader.load(path);
-        List<Item> items = items(suite);
+        List<Item> items = items(suite, series);
         CliExit part = series.runPart(suite.name(), path, items);
         if (part != null) {
             return part.code();
@@ -118,14 +117,14 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
     }
 
     /** All scenarios, before time is spent on any. */
-    private List<Item> items(Suite suite) {
+    private List<Item> items(Suite suite, ScenarioSeries series) {
         List<Item> items = new ArrayList<>();
         for (Path file : suite.files()) {
             if (SuiteLoader.isSuite(file)) {
                 throw new InvalidInputException(path + ": " + file + " is a suite, which cannot be part of another");
             }
             Scenario scenario = ScenarioLoader.load(file, overrides());
-            EarlyRefusal.check(scenario);
+            series.check(scenario);
             if (items.stream().anyMatch(item -> item.scenario().name().equals(scenario.name()))) {
                 throw new InvalidInputException(
                         path + ": two scenarios have the name \"" + scenario.name() + "\"; rename one of them");

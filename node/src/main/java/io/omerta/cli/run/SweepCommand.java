@@ -83,6 +83,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
         if (part != null) {
             return part.code();
         }
+        EarlyRefusal.checkPoints(scenario);
         try (Interruption interruption = new Interruption(terminal)) {
             return run(scenario, sweep, interruption.token()).code();
         }
@@ -189,7 +190,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
         }
         RunDirectory directory = RunDirectory.prepare(runOptions.out(), point.scenario(), program);
         try {
-            RunOutcome outcome = ScenarioRun.run(
+            RunOutcome outcome = ScenarioRun.runChecked(
                     point.scenario(),
                     runOptions
                             .context(

@@ -34,6 +34,7 @@ public final class ValidateCommand implements Callable<Integer> {
     public Integer call() {
         Scenario scenario = scenarioOptions.loadWithSweep(false);
         EarlyRefusal.check(scenario);
+        EarlyRefusal.checkPoints(scenario);
         SearchedSettings search = SearchedSettings.of(scenarioOptions, scenario);
         if (search != null) {
             search.refuseImpossible(scenario);

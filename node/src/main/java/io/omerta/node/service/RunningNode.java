@@ -133,7 +133,7 @@ public final class RunningNode implements AutoCloseable {
             throw e;
         }
         log.info("started", "peer", identity.peerId().toHex(), "port", Integer.toString(mesh.port()));
-        office.confinement().ifPresent(how -> log.info("machines are rented out", "how", how));
+        office.confinement().ifPresent(how -> log.info("machines are rented out", "machines", how));
     }
 
     /**

@@ -8,6 +8,8 @@ import io.omerta.cli.SmallScenario;
 import io.omerta.cli.Transcript;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +73,23 @@ class SuiteCommandTest {
         assertTrue(transcript.err().contains("run it with: omerta suite "), transcript.err());
     }
 
+    @Test
+    void replicationsThatAVariantOverrulesAreWarnedOf() {
+        write("one.yaml", "one", "100");
+        SmallScenario.write(
+                folder, "two.yaml", SmallScenario.GOSSIP + "variants: [{name: long, set: {replications: 3}}]\n");
+
+        assertEquals(0, suite(SUITE, "--replications", "1"), transcript.err());
+        assertEquals(
+                List.of("Warning: small: the value given for replications has no effect in long"),
+                transcript
+                        .err()
+                        .lines()
+                        .filter(line -> line.contains("no effect"))
+                        .map(line -> line.replaceFirst(": what a variant.*", ""))
+                        .toList());
+    }
+
     private void write(String file, String name, String published) {
         SmallScenario.write(
                 folder,
@@ -79,15 +98,16 @@ class SuiteCommandTest {
                         + FIGURES.formatted(name, "time of " + name, published));
     }
 
-    private int suite(String text) {
+    private int suite(String text, String... options) {
         SmallScenario.write(folder, "suite.yaml", text);
-        return Omerta.run(
-                transcript.terminal(),
+        List<String> arguments = new ArrayList<>(List.of(
                 "suite",
                 folder.resolve("suite.yaml").toString(),
                 "--threads",
                 "1",
                 "--out",
-                folder.resolve("out").toString());
+                folder.resolve("out").toString()));
+        arguments.addAll(List.of(options));
+        return Omerta.run(transcript.terminal(), arguments.toArray(String[]::new));
     }
 }

@@ -124,6 +124,21 @@ class SweepCommandTest {
         assertTrue(Files.notExists(folder.resolve("out")));
     }
 
+    @Test
+    void aPointThatLacksAnExpectedMetricIsRefusedBeforeAnythingRuns() {
+        String text = SmallScenario.GOSSIP
+                + """
+                expect: [{id: quick, metric: gossip.t50, at_most: 10 s}]
+                sweep: {axes: [{key: workload.type, values: [gossip, ping]}]}
+                """;
+
+        assertEquals(3, sweep(text));
+        assertTrue(transcript.err().contains("at the point workload.type=ping of the sweep"), transcript.err());
+        assertTrue(Files.notExists(folder.resolve("out")));
+        assertEquals(
+                3, Omerta.run(transcript.terminal(), "validate", write(text).toString()));
+    }
+
     private List<Path> runs() throws IOException {
         try (var runs = Files.list(folder.resolve("out/small"))) {
             return runs.sorted().toList();

@@ -3,6 +3,7 @@ package io.omerta.reports.answer;
 import io.omerta.reports.text.NumberText;
 import io.omerta.reports.text.Sentence;
 import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Table;
@@ -98,8 +99,7 @@ public record Answer(String sentence, List<Integer> figures, List<Integer> table
     private static <T> List<Integer> places(List<T> all, Function<T, String> id, List<String> names, int most) {
         return names.stream()
                 .flatMap(name -> IntStream.range(0, all.size())
-                        .filter(i -> id.apply(all.get(i)).equals(name)
-                                || id.apply(all.get(i)).startsWith(name + "-"))
+                        .filter(i -> Highlights.names(name, id.apply(all.get(i))))
                         .limit(1)
                         .boxed())
                 .distinct()

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.load;
 
 import io.omerta.scenarios.load.yaml.YamlReader;
+import io.omerta.scenarios.model.DottedKeys;
 import io.omerta.sim.schema.text.Problems;
 import io.omerta.sim.schema.text.Source;
 import io.omerta.sim.schema.text.Span;
@@ -123,8 +124,7 @@ final class Change {
 
     /** Whether it changes what stands at a dotted key, or a part of that. */
     boolean isWithin(String outer) {
-        String key = key();
-        return key.equals(outer) || key.startsWith(outer + ".") || key.startsWith(outer + "[");
+        return DottedKeys.isWithin(key(), outer);
     }
 
     /** Changes that are meant together, in their order, but each before those whose values it would take away. */

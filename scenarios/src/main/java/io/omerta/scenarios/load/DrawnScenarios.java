@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.model.DottedKeys;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Swarm;
@@ -11,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongToIntFunction;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -32,9 +32,20 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
     private static final int MOST_CHOICES = 200;
 
     /** Keys that hold for all replications together, and are taken from the scenario as it stands. */
-    private static final Pattern OF_THE_RUN =
-            Pattern.compile("(title|description|seed|replications|confidence|expect|attack|figures|compare|report|swarm"
-                    + "|agents\\.conversations|agents\\.search)([.\\[].*)?");
+    private static final List<String> OF_THE_RUN = List.of(
+            "title",
+            "description",
+            "seed",
+            "replications",
+            "confidence",
+            "expect",
+            "attack",
+            "figures",
+            "compare",
+            "report",
+            "swarm",
+            "agents.conversations",
+            "agents.search");
 
     DrawnScenarios {
         omit = List.copyOf(omit);
@@ -66,10 +77,19 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
     }
 
     @Override
-    public Map<String, Scenario> options(String prefix) {
+    public boolean varies(String key) {
+        return vary.stream().anyMatch(axis -> changes(axis, key));
+    }
+
+    private static boolean changes(Sweep.Axis axis, String key) {
+        return SweepSchema.keys(List.of(axis)).stream().anyMatch(own -> DottedKeys.overlap(own, key));
+    }
+
+    @Override
+    public Map<String, Scenario> options(String key) {
         Map<String, Scenario> options = new LinkedHashMap<>();
         for (Sweep.Axis axis : vary) {
-            boolean isWanted = SweepSchema.keys(List.of(axis)).stream().anyMatch(key -> key.startsWith(prefix));
+            boolean isWanted = changes(axis, key);
             for (int i = 0; isWanted && i < axis.values().size() && options.size() < MOST_TRIED; i++) {
                 Scenario option = whole.with(values(axis, i)).load();
                 if (option != null) {
@@ -119,12 +139,12 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
         List<String> idle = new ArrayList<>();
         for (String key :
                 Stream.concat(varied.stream(), omit.stream()).distinct().toList()) {
-            if (OF_THE_RUN.matcher(key).matches()) {
+            if (OF_THE_RUN.stream().anyMatch(outer -> DottedKeys.isWithin(key, outer))) {
                 idle.add("what the swarm draws for " + key + " has no effect: that holds for all replications together;"
                         + " give each value a variant");
             } else if (omit.contains(key)
                     && whole.length(key) == 0
-                    && varied.stream().noneMatch(key::startsWith)) {
+                    && varied.stream().noneMatch(outer -> DottedKeys.isWithin(key, outer))) {
                 idle.add("the swarm has nothing to leave out of " + key + ": that list is empty");
             }
         }

@@ -69,11 +69,16 @@ public final class LostChanges {
                     .filter(name -> variant.isEmpty() || name.equals(variant))
                     .toList();
             if (!concerned.isEmpty()) {
-                sentences.add("the value given for " + key + " has no effect in " + String.join(", ", concerned)
-                        + ": what a variant sets wins; change that, in variants[N].set");
+                sentences.add(ofVariants(key, concerned));
             }
         });
         return sentences;
+    }
+
+    /** The sentence for a key that some variants set themselves. */
+    public static String ofVariants(String key, List<String> variants) {
+        return "the value given for " + key + " has no effect in " + String.join(", ", variants)
+                + ": what a variant sets wins; change that, in variants[N].set";
     }
 
     /** A sentence for each that a point of the sweep has taken away. */

@@ -78,7 +78,10 @@ final class ScenarioSchema {
                     + " them. Without any, it begins with what is expected and what differs most.");
 
     private static final Key<List<ChartRecipe>> CHARTS = Key.withDefault(
-            "charts", new ListSchema<>("charts", ChartKinds.UNION, 0, 20), "[]", "Further charts of what is measured.");
+            "charts",
+            new ListSchema<>("charts", ChartKinds.UNION, 0, 20),
+            "[]",
+            "Further charts of what is measured; in a sweep, the report of each point has them.");
 
     private static final Key<Long> SCHEMA_VERSION = Key.required(
             "schema_version",

@@ -37,11 +37,16 @@ public interface Swarm {
     /**
      * The scenario with one value drawn and nothing left out, for each value or, of very many, for the first hundreds.
      *
-     * @param prefix with which the keys begin whose values are wanted
+     * @param key only values that may change what stands there are wanted; "" for all
      * @return by what is drawn, in the words of {@link #choices}
      */
-    default Map<String, Scenario> options(String prefix) {
+    default Map<String, Scenario> options(String key) {
         return Map.of();
+    }
+
+    /** Whether it draws a value that may change what stands at a dotted key. */
+    default boolean varies(String key) {
+        return !options(key).isEmpty();
     }
 
     /** A sentence for each thing that it is told to draw and that changes no replication. */

@@ -17,11 +17,6 @@ import java.util.function.Consumer;
  * @param log is told what agents decide, by several threads
  */
 record AgentServices(Conversations conversations, Consumer<RecordedDecision> log) {
-    /** Whether a scenario has agents: then a replication that is broken off may have spent budgets or told decisions. */
-    static boolean areUsedBy(Scenario scenario) {
-        return !agentsOf(scenario).isEmpty();
-    }
-
     /** Its agents, and those that its swarm may draw in their place. */
     static AgentsSpec agentsOf(Scenario scenario) {
         AgentsSpec own = scenario.subject() instanceof Subject.Mesh mesh ? mesh.agents() : AgentsSpec.NONE;

@@ -19,8 +19,7 @@ public final class EarlyEnds {
         if (cut.isEmpty()) {
             return List.of();
         }
-        boolean isDrawn = scenario.swarm() != null
-                && !scenario.swarm().options("duration").isEmpty();
+        boolean isDrawn = scenario.swarm() != null && scenario.swarm().varies("duration");
         Long duration = isDrawn ? null : scenario.durationNanos();
         return List.of((undone.size() == 1 ? "the run" : cut.size() + " of " + undone.size() + " replications")
                 + (cut.size() == 1 ? " ended without " : " ended early, the first without ") + cut.get(0)

@@ -2,7 +2,10 @@ package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.random.RandomStreams;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** Finds what would end the run of a scenario that loads, before time is spent on it. */
@@ -20,6 +23,23 @@ public final class EarlyRefusal {
             checkDraws(scenario, scenario.name());
         }
         scenario.variants().forEach(variant -> checkDraws(variant.scenario(), "variant \"" + variant.name() + "\""));
+    }
+
+    /**
+     * Checks each point of its sweep, if that is a grid: a point may put in a workload with other metrics.
+     *
+     * @throws InvalidInputException as {@link #check} does, with the name of the point
+     */
+    public static void checkPoints(Scenario scenario) {
+        Sweep sweep = scenario.sweep();
+        for (Variant point : sweep == null || sweep.sensitivity() != null ? List.<Variant>of() : sweep.points()) {
+            try {
+                check(point.scenario());
+            } catch (InvalidInputException wrong) {
+                throw new InvalidInputException(
+                        "at the point " + point.name() + " of the sweep:\n" + wrong.getMessage(), wrong);
+            }
+        }
     }
 
     private static void checkDraws(Scenario scenario, String name) {

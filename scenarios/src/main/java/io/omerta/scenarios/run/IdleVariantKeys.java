@@ -1,6 +1,7 @@
 package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.load.ScenarioDraft;
+import io.omerta.scenarios.model.DottedKeys;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ final class IdleVariantKeys {
     }
 
     private static boolean changes(Variant variant, String root) {
-        return variant.changes().keySet().stream().anyMatch(key -> key.matches(root + "([.\\[].*)?"));
+        return variant.changes().keySet().stream().anyMatch(key -> DottedKeys.isWithin(key, root));
     }
 
     private static void addUnjudged(String list, Variant variant, Scenario whole, List<String> idle) {

@@ -3,8 +3,8 @@ package io.omerta.scenarios.run;
 import io.omerta.scenarios.live.ModelAccess;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.agents.llm.Conversations;
+import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.replication.ReplicationContext;
@@ -26,7 +26,7 @@ public final class ReplicationBatch {
     private final Keeper keeper;
 
     /** Agents of all replications of a scenario share what they may ask of language models. */
-    private final IdentityHashMap<Scenario, Conversations> conversations = new IdentityHashMap<>();
+    private final IdentityHashMap<Scenario, Shared> sharedByScenario = new IdentityHashMap<>();
 
     /** Whether the replications that are under way can be begun again. */
     private volatile boolean repeatable = true;
@@ -46,6 +46,8 @@ public final class ReplicationBatch {
     public interface Keeper {
         void keep(int number, FoundReplication found);
     }
+
+    private record Shared(boolean hasAgents, Conversations conversations) {}
 
     private static final class TaskFailure extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -92,15 +94,18 @@ public final class ReplicationBatch {
 
     private Boolean run(ReplicationContext context, Task task, RunContext.TraceSinks traces) {
         Scenario scenario = task.scenario();
-        if (AgentServices.areUsedBy(scenario)) {
-            repeatable = false;
+        Shared shared = shared(scenario);
+        if (shared.hasAgents()) {
+            repeatable = false; // they may spend budgets
         }
         long seed = RandomStreams.replicationSeed(scenario.seed(), task.replication());
         List<RecordedDecision> decisions = Collections.synchronizedList(new ArrayList<>());
         ReplicationFindings findings;
         try {
             findings = new ScenarioReplication(
-                            scenario, traces.of(task.variant()), new AgentServices(shared(scenario), decisions::add))
+                            scenario,
+                            traces.of(task.variant()),
+                            new AgentServices(shared.conversations(), decisions::add))
                     .run(context, task.replication(), seed);
         } catch (CancellationException | EventLog.UnwritableException unwanted) {
             throw unwanted;
@@ -120,12 +125,11 @@ public final class ReplicationBatch {
         return true;
     }
 
-    private synchronized Conversations shared(Scenario scenario) {
-        return conversations.computeIfAbsent(
-                scenario,
-                any -> any.subject() instanceof Subject.Mesh
-                        ? ModelAccess.open(AgentServices.agentsOf(any), System::getenv)
-                        : new Conversations(Conversations.Rules.NONE, null));
+    private synchronized Shared shared(Scenario scenario) {
+        return sharedByScenario.computeIfAbsent(scenario, any -> {
+            AgentsSpec agents = AgentServices.agentsOf(any);
+            return new Shared(!agents.isEmpty(), ModelAccess.open(agents, System::getenv));
+        });
     }
 
     /** The failure as a run of the scenario would have told it. */

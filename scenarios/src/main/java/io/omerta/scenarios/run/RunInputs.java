@@ -29,7 +29,6 @@ public final class RunInputs {
     static final String FOLDER = "inputs";
 
     private final Scenario scenario;
-    private final Path directory;
     private final Path run;
 
     /** Names in the scenario to names below the folder of the run. */
@@ -37,8 +36,11 @@ public final class RunInputs {
 
     private RunInputs(Scenario scenario, Path run) {
         this.scenario = scenario;
-        this.directory = scenario.folder().path();
         this.run = run;
+    }
+
+    private Path directory() {
+        return scenario.folder().path();
     }
 
     /**
@@ -51,7 +53,7 @@ public final class RunInputs {
         RunInputs inputs = new RunInputs(scenario, run);
         inputs.placeProtocols();
         for (InputFile file : ShippedFiles.others(scenario)) {
-            PluginContent plugin = new PluginContent(inputs.directory.resolve(file.path()), scenario.folder());
+            PluginContent plugin = new PluginContent(inputs.directory().resolve(file.path()), scenario.folder());
             if (plugin.isFolder()) {
                 plugin.copyTo(run.resolve(inputs.names.computeIfAbsent(file.path(), inputs::free)));
                 continue;
@@ -85,7 +87,7 @@ public final class RunInputs {
                 .filter(path -> path.endsWith(".omt"))
                 .toList();
         if (protocols.size() > 1
-                && !ScenarioDraft.of(scenario.resolvedYaml(), directory)
+                && !ScenarioDraft.of(scenario.resolvedYaml(), directory())
                         .values()
                         .values()
                         .containsAll(protocols)) {
@@ -96,7 +98,7 @@ public final class RunInputs {
 
     private byte[] read(String name) throws IOException {
         try {
-            return InputBytes.of(directory.resolve(name), Integer.MAX_VALUE);
+            return InputBytes.of(directory().resolve(name), Integer.MAX_VALUE);
         } catch (NoSuchFileException gone) {
             throw new InvalidInputException(name + " was there when the scenario was read, and is gone", gone);
         }
@@ -138,10 +140,10 @@ public final class RunInputs {
                 .filter(Subject.Mesh.class::isInstance)
                 .map(subject -> ((Subject.Mesh) subject).agents().conversations())
                 .filter(rules -> rules.mode() == Conversations.Mode.RECORD)
-                .forEach(rules -> ScenarioDraft.of(scenario.resolvedYaml(), directory).values().values().stream()
+                .forEach(rules -> ScenarioDraft.of(scenario.resolvedYaml(), directory()).values().values().stream()
                         .filter(value -> value.endsWith(
                                 String.valueOf(Path.of(rules.cassette()).getFileName())))
-                        .filter(value -> directory.resolve(value).toString().equals(rules.cassette()))
+                        .filter(value -> directory().resolve(value).toString().equals(rules.cassette()))
                         .forEach(value -> cassettes.put(value, Path.of(rules.cassette()))));
         return cassettes;
     }
@@ -150,7 +152,7 @@ public final class RunInputs {
     String scenarioText() {
         return names.isEmpty()
                 ? scenario.resolvedYaml()
-                : ScenarioDraft.of(scenario.resolvedYaml(), directory)
+                : ScenarioDraft.of(scenario.resolvedYaml(), directory())
                         .withFilesAt(names)
                         .text();
     }
@@ -167,10 +169,10 @@ public final class RunInputs {
     }
 
     private boolean isAsRead(InputFile file) {
-        Path path = directory.resolve(file.path());
+        Path path = directory().resolve(file.path());
         try {
             String now = Files.isDirectory(path)
-                    ? new PluginContent(path, new ScenarioFolder(directory)).sha256()
+                    ? new PluginContent(path, new ScenarioFolder(directory())).sha256()
                     : TraceHash.sha256(read(file.path()));
             return now.equals(file.sha256());
         } catch (IOException | InvalidInputException gone) {

@@ -77,7 +77,8 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
             context.checkCancelled();
         };
         // One event may be a day of a whole society, or the wait for a language model.
-        if (drawn.subject() instanceof Subject.Economy || AgentServices.areUsedBy(drawn)) {
+        if (drawn.subject() instanceof Subject.Economy
+                || !AgentServices.agentsOf(drawn).isEmpty()) {
             trace.atEvents(report);
         } else {
             trace.atMarks(report);

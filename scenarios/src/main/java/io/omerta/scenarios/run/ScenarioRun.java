@@ -8,8 +8,8 @@ import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.Precision;
 import io.omerta.scenarios.model.PublishedFigure;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Metric;
@@ -106,11 +106,10 @@ public final class ScenarioRun {
     }
 
     private void runPart(String variant, Scenario part, int completedBefore, int total) {
-        AgentServices agents = part.subject() instanceof Subject.Mesh
-                ? new AgentServices(
-                        ModelAccess.open(AgentServices.agentsOf(part), System::getenv),
-                        decisions.computeIfAbsent(variant, any -> new ConcurrentLinkedQueue<>())::add)
-                : AgentServices.recorded(part);
+        AgentsSpec all = AgentServices.agentsOf(part);
+        AgentServices agents = new AgentServices(
+                ModelAccess.open(all, System::getenv),
+                decisions.computeIfAbsent(variant, any -> new ConcurrentLinkedQueue<>())::add);
         List<ReplicationFindings> findings = new ArrayList<>();
         try {
             int wanted = wanted(part, findings);
@@ -126,7 +125,7 @@ public final class ScenarioRun {
                                         new ScenarioReplication(
                                                 part, context.traces().of(variant), agents),
                                         agents.log()),
-                        () -> !AgentServices.areUsedBy(part),
+                        all::isEmpty,
                         (completed, count, events) -> context.progress()
                                 .progress(variant, completedBefore + before + completed, total, events));
                 complete = results.complete();
@@ -230,6 +229,12 @@ public final class ScenarioRun {
                 .forEach(note -> notes.add(part.variant() + ": " + note)));
         notes.addAll(charts.notes());
         notes.addAll(warnings());
+        List<String> shown = new ArrayList<>();
+        charts.all().forEach(chart -> shown.add(chart.id()));
+        tables.forEach(table -> shown.add(table.id()));
+        Set<String> measured = new LinkedHashSet<>();
+        byVariant.values().forEach(own -> measured.addAll(own.keySet()));
+        UnknownLeads.of(scenario.report().lead(), measured, shown).forEach(each -> notes.add(Warnings.note(each)));
         return new RunOutcome(
                 new RunResult(
                         scenario.name(),

@@ -5,15 +5,18 @@ import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.network.workload.SessionsSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Marks runs whose sessions are held by version 1 of the protocol, which does not guarantee what version 2 does. */
 final class VersionNote {
+    private static final String VERSION = "workload.version";
+
     private VersionNote() {}
 
     /** @param variants by name; "" in a run without any */
     static List<String> of(Map<String, Scenario> variants) {
         List<String> old = variants.entrySet().stream()
-                .filter(variant -> isOfVersion1(variant.getValue()))
+                .filter(variant -> mayBeOfVersion1(variant.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
         if (old.isEmpty()) {
@@ -22,8 +25,20 @@ final class VersionNote {
         String whose = old.size() == variants.size()
                 ? "this run"
                 : (old.size() == 1 ? "the variant " : "the variants ") + String.join(", ", old);
-        return List.of("Sessions of " + whose
-                + " are held by version 1 of the protocol. Money in them is not safe from what version 2 withstands.");
+        boolean isDrawn = old.stream().map(variants::get).anyMatch(VersionNote::drawsVersion);
+        return List.of("Sessions of " + whose + (isDrawn ? " may be" : " are")
+                + " held by version 1 of the protocol. Money in them is not safe from what version 2 withstands.");
+    }
+
+    private static boolean drawsVersion(Scenario scenario) {
+        return scenario.swarm() != null && scenario.swarm().varies(VERSION);
+    }
+
+    private static boolean mayBeOfVersion1(Scenario scenario) {
+        return drawsVersion(scenario)
+                ? Objects.requireNonNull(scenario.swarm()).options(VERSION).values().stream()
+                        .anyMatch(VersionNote::isOfVersion1)
+                : isOfVersion1(scenario);
     }
 
     private static boolean isOfVersion1(Scenario scenario) {

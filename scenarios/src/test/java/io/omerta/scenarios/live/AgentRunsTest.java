@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.scenarios.live.ModelServer.Choice;
 import io.omerta.scenarios.live.ModelServer.Question;
 import io.omerta.scenarios.live.ModelServer.Seen;
+import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.InconclusiveRun;
 import io.omerta.scenarios.run.RecordedScenario;
 import io.omerta.scenarios.run.RunOutcome;
@@ -113,6 +115,41 @@ class AgentRunsTest {
                     outcome.result().warnings().toString());
         }
         assertEquals(List.of(), run(CONSUMER).result().warnings());
+    }
+
+    /** Runs the consumer with a model that only its swarm names. */
+    private static RunOutcome drawing(String mind) throws IOException {
+        Path folder = CONSUMER.resolveSibling("");
+        String text = ScenarioDraft.of(Files.readString(CONSUMER), folder)
+                .with("agents.members[0].decides", "{type: honest}")
+                .with(
+                        "swarm",
+                        "{vary: [{key: 'agents.members[0].decides', values: ['{type: llm, model: any, goal: Rent., "
+                                + mind + "}']}]}")
+                .text();
+        return RecordedScenario.run(ScenarioLoader.loadText(
+                "drawn.yaml", text, folder, List.of("replications=1", "agents.conversations.mode=live")));
+    }
+
+    @Test
+    void aDrawnModelWhoseAnswersCannotBeUsedIsWarnedOf() throws IOException {
+        try (ModelServer server = new ModelServer(question -> new Choice("fly", "{}"))) {
+            List<String> warnings =
+                    drawing("base_url: \"" + server.address() + "\"").result().warnings();
+
+            assertTrue(warnings.toString().contains("agent buyer gave nothing"), warnings::toString);
+        }
+    }
+
+    @Test
+    void theKeyOfADrawnModelIsAskedForBeforeTheRun() {
+        InvalidInputException refusal = assertThrows(
+                InvalidInputException.class,
+                () -> drawing("base_url: \"http://127.0.0.1:1\", key_variable: OMERTA_NO_SUCH_KEY"));
+
+        assertTrue(
+                String.valueOf(refusal.getMessage()).contains("OMERTA_NO_SUCH_KEY, which is not set"),
+                refusal::getMessage);
     }
 
     @Test

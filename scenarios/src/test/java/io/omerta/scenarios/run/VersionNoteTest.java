@@ -1,6 +1,7 @@
 package io.omerta.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.Scenario;
 import java.util.List;
@@ -34,6 +35,24 @@ class VersionNoteTest {
     void someVariantsAreNamedInOneNote() {
         assertEquals(List.of("the variant a"), whose(Map.of("a", OLD, "b", OTHER)));
         assertEquals(List.of("the variants a, c"), whose(Map.of("a", OLD, "b", OTHER, "c", OLD)));
+    }
+
+    @Test
+    void aVersionThatIsDrawnCounts() {
+        String sessions =
+                """
+                schema_version: 2
+                duration: 1 min
+                network: {preset: omerta, nodes: 20}
+                workload: {type: sessions, locks: [{at: 0 s, consumer: node_0, provider: node_1, amount: 1 cr}]}
+                """;
+
+        List<String> notes = VersionNote.of(
+                Map.of("", Runs.scenario(sessions, "swarm={vary: [{key: workload.version, values: [2, 1]}]}")));
+
+        assertEquals(List.of(), VersionNote.of(Map.of("", Runs.scenario(sessions))));
+        assertEquals(1, notes.size());
+        assertTrue(notes.get(0).startsWith("Sessions of this run may be held by version 1"), notes::toString);
     }
 
     @Test

@@ -23,6 +23,11 @@ public record Highlights(String answer, List<String> lead, List<Stretch> stretch
         this("", lead, stretches);
     }
 
+    /** Whether a name of the lead means a chart or table: that of this identifier, or one of several that begin with it. */
+    public static boolean names(String name, String id) {
+        return id.equals(name) || id.startsWith(name + "-");
+    }
+
     /**
      * @param label for people, such as "partition"
      * @param from virtual time in seconds
