@@ -1,6 +1,7 @@
 package io.omerta.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -118,6 +119,24 @@ class LauncherTest {
 
         assertTrue(ended.out().contains("-XX:MaxInlineLevel"), ended.out() + ended.err());
         assertEquals(isShort, ended.out().contains("-XX:TieredStopAtLevel=1"), ended.out());
+    }
+
+    @Test
+    void anAgentWithManyTurnsMakesARunLong() throws Exception {
+        Files.writeString(
+                home.resolve("scenario.yaml"),
+                """
+                replications: 3
+                duration: 1 min
+                network: {nodes: 20}
+                workload: {type: sessions, sessions: 6}
+                agents: {members: [{turns: {count: 400}}]}
+                """);
+
+        Ended ended = await(start(home.resolve("omerta"), "run", "scenario.yaml"));
+
+        assertTrue(ended.out().contains("-XX:MaxInlineLevel"), ended.out() + ended.err());
+        assertFalse(ended.out().contains("-XX:TieredStopAtLevel=1"), ended.out());
     }
 
     @Test

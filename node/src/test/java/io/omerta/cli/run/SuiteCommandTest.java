@@ -79,7 +79,7 @@ class SuiteCommandTest {
         SmallScenario.write(
                 folder, "two.yaml", SmallScenario.GOSSIP + "variants: [{name: long, set: {replications: 3}}]\n");
 
-        assertEquals(0, suite(SUITE, "--replications", "1"), transcript.err());
+        assertEquals(0, suite(SUITE, "--replications", "2"), transcript.err());
         assertEquals(
                 List.of("Warning: small: the value given for replications has no effect in long"),
                 transcript

@@ -81,6 +81,11 @@ public final class Configuration implements MachineView {
         }
     }
 
+    /** Where its state stands among those of its actor. */
+    public int placeOfState() {
+        return state;
+    }
+
     @Override
     public ActorModel actor() {
         return actor;

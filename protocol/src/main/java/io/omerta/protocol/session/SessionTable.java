@@ -25,8 +25,8 @@ final class SessionTable {
     private final Slots<SessionKey> finished = new Slots<>();
     private final ArrayDeque<SessionKey> finishedInOrder = new ArrayDeque<>();
 
-    /** Each as often as it has sessions here; the node itself, which has no limit, is left out. */
-    private final Slots<PeerId> openers = new Slots<>();
+    /** The node itself, which has no limit, is left out. */
+    private final Openers openers = new Openers();
 
     final LockRoom lockRoom = new LockRoom();
     final IdleMessages idle;
@@ -129,7 +129,7 @@ final class SessionTable {
 
     /** Whether one more session of another peer may begin, or wait to begin. */
     boolean hasRoomFor(PeerId opener) {
-        return begunBy(opener) < limits.perPeerMax() && (!isFull() || yielding() != null);
+        return openers.sessionsOf(opener) < limits.perPeerMax() && (!isFull() || yielding() != null);
     }
 
     /**
@@ -142,7 +142,7 @@ final class SessionTable {
         if (limits.openingsGiveWay()) {
             for (Session session : sessions.all()) {
                 if (session.isFiledAsBegun && session.isOnlyOpened()) {
-                    int begun = begunBy(session.opener);
+                    int begun = openers.sessionsOf(session.opener);
                     if (first == null || begun > most || (begun == most && session.filedAs < first.filedAs)) {
                         first = session;
                         most = begun;
@@ -155,14 +155,6 @@ final class SessionTable {
 
     private boolean isFull() {
         return sessions.size() - pending.size() - lockRoom.machines() >= limits.sessionsMax();
-    }
-
-    private int begunBy(PeerId opener) {
-        int count = 0;
-        for (int slot = openers.first(opener.hashCode()); slot != Slots.NONE; slot = openers.next(slot)) {
-            count += openers.get(slot).equals(opener) ? 1 : 0;
-        }
-        return count;
     }
 
     /**
@@ -209,7 +201,7 @@ final class SessionTable {
         if (session.isInLockRoom) {
             lockRoom.add(session.opener);
         } else if (!session.isOwn) {
-            openers.add(session.opener.hashCode(), session.opener);
+            openers.count(session.opener, 1);
         }
     }
 
@@ -220,7 +212,7 @@ final class SessionTable {
             if (session.isInLockRoom) {
                 lockRoom.remove(session.opener);
             } else if (!session.isOwn) {
-                openers.remove(session.opener.hashCode(), session.opener);
+                openers.count(session.opener, -1);
             }
             if (!session.isFiledAsBegun) {
                 pending.remove(session);

@@ -96,10 +96,9 @@ final class NodeKnowledge {
     Map<String, SessionKey> taking(OwnerTrigger trigger) {
         Map<String, SessionKey> taking = new LinkedHashMap<>();
         live.forEach((key, machine) -> {
-            int state = machine.actor().states().indexOf(machine.state());
             if (key.transaction().equals(trigger.transaction())
                     && key.role().equals(trigger.actor().name())
-                    && trigger.isTakenIn(state)) {
+                    && trigger.isTakenIn(machine.placeOfState())) {
                 taking.put(labelOf(key.session()), key);
             }
         });
