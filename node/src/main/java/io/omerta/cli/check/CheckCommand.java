@@ -128,6 +128,13 @@ public final class CheckCommand implements Callable<Integer> {
             tries.walks(report, search.movesBefore());
         }
         print(report, search.seconds());
+        if (report.verdict() == Report.Verdict.INCONCLUSIVE
+                && report.states() >= options.bounds().states()) {
+            terminal.err()
+                    .println(
+                            "not every run was looked at: raise --states, add random runs with --walks N, or explore less,"
+                                    + " such as with --timers LATE; a timer that sends again and again makes states without end");
+        }
         if (out != null) {
             tries.write(out);
         }

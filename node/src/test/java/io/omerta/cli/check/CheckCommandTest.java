@@ -35,6 +35,15 @@ class CheckCommandTest {
         return Omerta.run(transcript.terminal(), all.toArray(String[]::new));
     }
 
+    @Test
+    void aSearchThatComesToItsBoundOfStatesSaysWhatToDo() {
+        assertEquals(2, check(file(SmallProtocol.CLEAN), "--states", "1"));
+        assertTrue(transcript.err().contains("raise --states"), transcript.err());
+
+        assertEquals(0, check(file(SmallProtocol.CLEAN)));
+        assertEquals("", transcript.err());
+    }
+
     private String file(String text) {
         return SmallProtocol.write(folder, "protocol.omt", text).toString();
     }

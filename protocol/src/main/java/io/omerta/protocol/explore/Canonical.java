@@ -5,7 +5,6 @@ import io.omerta.protocol.wire.StructuralHash;
 import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,15 +18,37 @@ import java.util.Set;
  * the same.
  */
 final class Canonical {
-    private final List<Call> calls;
+    /** By the place of a member, the bits of its calls. */
+    private final long[][] calls;
+
     private final boolean ordered;
     private final TermHash hashes;
     private final StructuralHash hash = new StructuralHash();
 
     private final Reactions reactions;
 
-    /** Places of members that can be exchanged for one another, at least two in each. */
-    private final List<int[]> classes;
+    private final StateParts parts;
+    private final NamedRows fingerprints = new NamedRows(2);
+    private final Sum sum = new Sum();
+    private final long[] looks = new long[Naming.MEMBERS_MAX];
+    private final List<Alike> classes;
+
+    /** Members that can be exchanged for one another, at least two. */
+    private static final class Alike {
+        final int[] places;
+
+        /** Its bits in a naming; with all of them set, each is called {@link Naming#OTHER}. */
+        final long mask;
+
+        final NamedRows looks;
+
+        Alike(List<Member> members) {
+            this.places = members.stream().mapToInt(Member::place).toArray();
+            this.mask = Naming.mask(
+                    Arrays.stream(places).mapToLong(place -> 1L << place).sum());
+            this.looks = new NamedRows(places.length);
+        }
+    }
 
     /**
      * @param named members that differ from others of their role because somebody has named them
@@ -44,15 +65,22 @@ final class Canonical {
             List<List<Value>> offered,
             boolean ordered,
             boolean ticks) {
-        this.calls = calls;
+        this.calls = session.members().stream()
+                .map(member -> calls.stream()
+                        .filter(call -> call.member().equals(member))
+                        .mapToLong(Call::once)
+                        .distinct()
+                        .toArray())
+                .toArray(long[][]::new);
         this.ordered = ordered;
         this.hashes = hashes;
         this.reactions = reactions;
+        this.parts = new StateParts(hashes, reactions);
         this.classes =
                 ticks || order.comparesIdentities() ? List.of() : classes(session, named, offered, order.usesSession());
     }
 
-    private List<int[]> classes(Session session, List<Member> named, List<List<Value>> offered, boolean usesSession) {
+    private List<Alike> classes(Session session, List<Member> named, List<List<Value>> offered, boolean usesSession) {
         Map<Member, List<Member>> alike = new LinkedHashMap<>();
         for (Member member : session.members()) {
             if (!named.contains(member) && !(usesSession && member.place() == 0)) {
@@ -63,10 +91,10 @@ final class Canonical {
                 alike.computeIfAbsent(first, key -> new ArrayList<>()).add(member);
             }
         }
-        List<int[]> classes = new ArrayList<>();
+        List<Alike> classes = new ArrayList<>();
         for (List<Member> members : alike.values()) {
             if (members.size() > 1) {
-                classes.add(members.stream().mapToInt(Member::place).toArray());
+                classes.add(new Alike(members));
             }
         }
         return classes;
@@ -93,69 +121,117 @@ final class Canonical {
     }
 
     Fingerprint fingerprint(SystemState state) {
+        parts.take(state);
         long naming = Naming.OWN;
-        for (int[] places : classes) {
-            naming = named(state, places, naming);
+        for (Alike alike : classes) {
+            naming |= alike.mask; // which of a later class is which must not count for the looks of an earlier one
+        }
+        for (Alike alike : classes) {
+            naming = named(state, alike, naming);
         }
         return under(state, naming);
     }
 
-    /** A naming in which the members of a class have their places in the order of their looks. */
-    private long named(SystemState state, int[] places, long naming) {
-        Fingerprint[] looks = new Fingerprint[places.length];
-        Integer[] sorted = new Integer[places.length];
-        long others = naming;
-        for (int place : places) {
-            others = Naming.with(others, place, Naming.OTHER);
+    /** The naming with the members of a class, who are all called the same in it, in their places in the order of their looks. */
+    private long named(SystemState state, Alike alike, long naming) {
+        int[] places = alike.places;
+        Arrays.fill(looks, 0);
+        for (int part = 0; part < parts.size(); part++) {
+            if ((parts.mask(part) & alike.mask) != 0) {
+                int row = looksOf(part, alike, naming);
+                long weight = weight(state, part);
+                for (int i = 0; i < places.length; i++) {
+                    looks[i] += weight * alike.looks.get(row + i);
+                }
+            }
         }
-        for (int i = 0; i < places.length; i++) {
-            looks[i] = under(state, Naming.with(others, places[i], Naming.SELF));
-            sorted[i] = i;
-        }
-        Arrays.sort(
-                sorted, Comparator.<Integer>comparingLong(i -> looks[i].high()).thenComparingLong(i -> looks[i].low()));
         long named = naming;
-        for (int rank = 0; rank < sorted.length; rank++) {
-            named = Naming.with(named, places[sorted[rank]], places[rank]);
+        for (int i = 0; i < places.length; i++) {
+            int rank = 0;
+            for (int other = 0; other < places.length; other++) {
+                rank += looks[other] < looks[i] || (looks[other] == looks[i] && other < i) ? 1 : 0;
+            }
+            named = Naming.with(named, places[i], places[rank]);
         }
         return named;
     }
 
-    /** The fingerprint under a naming. All parts are bags: each tells by itself whom it is about. */
-    private Fingerprint under(SystemState state, long naming) {
-        Sum sum = new Sum();
-        for (ActorState actor : state.actors) {
-            Fingerprint part = hashes.of(actor, naming);
-            hash.clear().add(part.high()).add(part.low()).add(called(state.called, actor.member));
-            sum.add(hash.high(), hash.low(), 1);
-        }
-        for (int i = 0; i < state.letters.length; i++) {
-            Fingerprint part = hashes.of(reactions.letter(Flight.number(state.letters[i])), naming);
-            if (ordered) {
-                hash.clear().add(part.high()).add(part.low()).add(reactions.placeInChannel(state.letters, i));
-                sum.add(hash.high(), hash.low(), 1);
-            } else {
-                sum.add(part, Flight.copies(state.letters[i]));
+    /** The row of what a part adds to the looks of each member: nothing to those that it does not tell of. */
+    private int looksOf(int part, Alike alike, long others) {
+        long mask = parts.mask(part);
+        int row = alike.looks.find(parts.number(part), others & mask);
+        if (row < 0) {
+            row = alike.looks.add(parts.number(part), others & mask);
+            for (int i = 0; i < alike.places.length; i++) {
+                if (Naming.name(mask, alike.places[i]) != 0) {
+                    long view = Naming.with(others, alike.places[i], Naming.SELF);
+                    alike.looks.set(row + i, parts.under(part, view).high());
+                }
             }
         }
-        for (Answer answer : state.answers) {
-            sum.add(hashes.of(answer, naming), 1);
+        return row;
+    }
+
+    /** Makes what a state knows of a part beside its content count for looks. Equal looks cost states, but hide none. */
+    private long weight(SystemState state, int part) {
+        int letter = part - state.actors.length;
+        if (letter < 0) {
+            return 2 * called(state.called, part) + 1;
+        } else if (letter >= state.letters.length) {
+            return 1;
+        }
+        return ordered ? reactions.placeInChannel(state.letters, letter) + 1 : Flight.copies(state.letters[letter]);
+    }
+
+    /** The fingerprint under a naming. All parts are bags: each tells by itself whom it is about. */
+    private Fingerprint under(SystemState state, long naming) {
+        sum.set(0, 0);
+        for (int part = 0; part < parts.size(); part++) {
+            int row = fingerprintOf(part, naming);
+            long high = fingerprints.get(row);
+            long low = fingerprints.get(row + 1);
+            int letter = part - state.actors.length;
+            if (letter < 0) {
+                addWith(high, low, called(state.called, part));
+            } else if (letter >= state.letters.length) {
+                sum.add(high, low, 1);
+            } else if (ordered) {
+                addWith(high, low, reactions.placeInChannel(state.letters, letter));
+            } else {
+                sum.add(high, low, Flight.copies(state.letters[letter]));
+            }
         }
         StateSums.addBudget(sum, state);
         return sum.fingerprint();
     }
 
+    private void addWith(long high, long low, long number) {
+        if (number == 0) {
+            sum.add(high, low, 1);
+        } else {
+            hash.clear().add(high).add(low).add(number);
+            sum.add(hash.high(), hash.low(), 1);
+        }
+    }
+
+    /** The row with the two halves of a part's fingerprint. */
+    private int fingerprintOf(int part, long naming) {
+        long own = naming & parts.mask(part);
+        int row = fingerprints.find(parts.number(part), own);
+        if (row < 0) {
+            Fingerprint found = parts.under(part, naming);
+            row = fingerprints.add(parts.number(part), own);
+            fingerprints.set(row, found.high());
+            fingerprints.set(row + 1, found.low());
+        }
+        return row;
+    }
+
     /** The calls of a member that have been made, whoever it is. */
-    private long called(long all, Member member) {
+    private long called(long all, int place) {
         long made = 0;
-        long bit = 1;
-        long last = 0;
-        for (Call call : calls) {
-            if (call.member() == member && call.once() != last) {
-                made |= (all & call.once()) == 0 ? 0 : bit;
-                bit <<= 1;
-                last = call.once();
-            }
+        for (long call : calls[place]) {
+            made = made << 1 | ((all & call) == 0 ? 0 : 1);
         }
         return made;
     }

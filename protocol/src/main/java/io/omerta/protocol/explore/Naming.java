@@ -30,12 +30,12 @@ final class Naming {
         return (naming & ~((long) OTHER << shift)) | ((long) name << shift);
     }
 
-    /** The part of a naming that concerns members, which are bits: what differs elsewhere makes no difference. */
-    static long of(long naming, long members) {
-        long part = 0;
+    /** The bits of a naming that concern members, which are bits too: what differs elsewhere makes no difference to them. */
+    static long mask(long members) {
+        long mask = 0;
         for (long left = members; left != 0; left &= left - 1) {
-            part |= (long) OTHER << (BITS * Long.numberOfTrailingZeros(left));
+            mask |= (long) OTHER << (BITS * Long.numberOfTrailingZeros(left));
         }
-        return part & naming;
+        return mask;
     }
 }

@@ -89,14 +89,15 @@ final class StateSums {
 
     private void addActor(Sum sum, ActorState actor, int times) {
         if (!actors.knows(actor.number)) {
-            actors.put(actor.number, terms == null ? of(Part.ACTOR, actor.number) : terms.of(actor));
+            actors.put(actor.number, terms == null ? of(Part.ACTOR, actor.number) : terms.of(actor, Naming.OWN));
         }
         actors.addTo(sum, actor.number, times);
     }
 
     void addLetter(Sum sum, int letter, int times) {
         if (!letters.knows(letter)) {
-            letters.put(letter, terms == null ? of(Part.LETTER, letter) : terms.of(reactions.letter(letter)));
+            letters.put(
+                    letter, terms == null ? of(Part.LETTER, letter) : terms.of(reactions.letter(letter), Naming.OWN));
         }
         letters.addTo(sum, letter, times);
     }

@@ -12,12 +12,10 @@ import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import io.omerta.protocol.wire.ValueMap;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,31 +26,28 @@ final class TermHash {
     private final Session session;
     private final SymbolicTerms terms;
     private final ListOrder order;
-    private final List<@Nullable PartHashes> actors = new ArrayList<>();
-    private final List<@Nullable PartHashes> letters = new ArrayList<>();
-    private final List<@Nullable PartHashes> answers = new ArrayList<>();
 
     /** Hashes are of values with hashes and signatures in them: each is looked into once. */
-    private final Map<Hash, PartHashes> digests = new LinkedHashMap<>();
+    private final Map<Hash, Digest> digests = new LinkedHashMap<>();
 
     /** By place of the member and slot, the last variable that was looked into under everybody's own name. */
     private final @Nullable Variable[][] recent;
 
     private record Variable(Value value, long high, long low) {}
 
-    /** What is known of one part: the members that it tells of, a bit for each, and its fingerprints by naming of these. */
-    private static final class PartHashes {
+    /** What is known of one hash: the members that it tells of, a bit for each, and its fingerprints by naming of these. */
+    private static final class Digest {
         private final long members;
         private @Nullable Map<Long, Fingerprint> earlier;
         private long lastNaming;
         private @Nullable Fingerprint last;
 
-        PartHashes(long members) {
+        Digest(long members) {
             this.members = members;
         }
 
         Fingerprint under(long naming, Consumer<StructuralHash> content) {
-            long local = Naming.of(naming, members);
+            long local = naming & Naming.mask(members);
             Fingerprint fingerprint = last;
             if (fingerprint != null && local != lastNaming) {
                 if (earlier == null) {
@@ -85,48 +80,21 @@ final class TermHash {
                 .toArray(Variable[][]::new);
     }
 
-    /** Under everybody's own name, for a caller that remembers it. */
-    Fingerprint of(ActorState actor) {
-        return of(hash -> add(hash, actor, Naming.OWN));
-    }
-
-    /** Likewise. */
-    Fingerprint of(Letter letter) {
-        return of(hash -> add(hash, letter, Naming.OWN));
-    }
-
     Fingerprint of(ActorState actor, long naming) {
-        return part(actors, actor.number, () -> members(actor)).under(naming, hash -> add(hash, actor, naming));
+        return of(hash -> add(hash, actor, naming));
     }
 
     Fingerprint of(Letter letter, long naming) {
-        return part(letters, letter.number(), () -> members(letter)).under(naming, hash -> add(hash, letter, naming));
+        return of(hash -> add(hash, letter, naming));
     }
 
     Fingerprint of(Answer answer, long naming) {
-        return part(answers, answer.number(), () -> members(answer.key()) | members(answer.value()))
-                .under(naming, hash -> {
-                    add(hash, answer.key(), naming);
-                    add(hash, answer.value(), naming);
-                });
+        return of(List.of(answer.key(), answer.value()), naming);
     }
 
     /** Of values in a row. */
     Fingerprint of(List<Value> row, long naming) {
         return of(hash -> row.forEach(value -> add(hash, value, naming)));
-    }
-
-    /** The part of a number, which is known from now on. */
-    private static PartHashes part(List<@Nullable PartHashes> parts, int number, LongSupplier members) {
-        while (parts.size() <= number) {
-            parts.add(null);
-        }
-        PartHashes known = parts.get(number);
-        if (known == null) {
-            known = new PartHashes(members.getAsLong());
-            parts.set(number, known);
-        }
-        return known;
     }
 
     private void add(StructuralHash hash, Letter letter, long naming) {
@@ -135,7 +103,8 @@ final class TermHash {
         add(hash, letter.body(), naming);
     }
 
-    private long members(Letter letter) {
+    /** Those that it tells of, a bit for each. */
+    long members(Letter letter) {
         return bit(letter.from()) | bit(letter.to()) | members(letter.body());
     }
 
@@ -210,10 +179,10 @@ final class TermHash {
         }
     }
 
-    private PartHashes digest(Hash digest, SymbolicTerms.HashOf origin) {
-        PartHashes known = digests.get(digest);
+    private Digest digest(Hash digest, SymbolicTerms.HashOf origin) {
+        Digest known = digests.get(digest);
         if (known == null) {
-            known = new PartHashes(members(origin.value()));
+            known = new Digest(members(origin.value()));
             digests.put(digest, known);
         }
         return known;
@@ -258,7 +227,11 @@ final class TermHash {
         return 1L << member.place();
     }
 
-    private long members(ActorState actor) {
+    long members(Answer answer) {
+        return members(answer.key()) | members(answer.value());
+    }
+
+    long members(ActorState actor) {
         long members = bit(actor.member);
         for (Value value : actor.configuration.variables()) {
             members |= members(value);

@@ -81,11 +81,6 @@ public final class Configuration implements MachineView {
         }
     }
 
-    /** Where its state stands among those of its actor. */
-    public int placeOfState() {
-        return state;
-    }
-
     @Override
     public ActorModel actor() {
         return actor;

@@ -19,6 +19,8 @@ class DrawnProtocolsTest {
     /** Of a protocol whose counterexample ends with the other of two interchangeable members than the search. */
     private static final int TWINS_SEED = -7_647;
 
+    private static final int TWO_GROUPS_SEED = 2_974;
+
     /** @param reached each state and number that a member of a role has had */
     private record Explored(Report report, Set<String> reached) {}
 
@@ -51,6 +53,17 @@ class DrawnProtocolsTest {
             }
         }
         assertTrue(2 * compared > PROTOCOLS, "only " + compared + " were small enough");
+    }
+
+    /** With the members of one role told apart while those of another are sorted, it has more than 5,000 states. */
+    @Test
+    void membersOfTwoRolesAreExchangedTogether() {
+        DrawnProtocol drawn = new DrawnProtocol(new SplittableRandom(TWO_GROUPS_SEED));
+
+        Report report = explore(drawn.setup(""), drawn.faults(), new Bounds(3_000, 1_000), Reduction.STATES)
+                .report();
+
+        assertEquals(Report.Verdict.HELD, report.verdict());
     }
 
     @Test

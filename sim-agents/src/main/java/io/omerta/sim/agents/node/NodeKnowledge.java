@@ -98,7 +98,7 @@ final class NodeKnowledge {
         live.forEach((key, machine) -> {
             if (key.transaction().equals(trigger.transaction())
                     && key.role().equals(trigger.actor().name())
-                    && trigger.isTakenIn(machine.placeOfState())) {
+                    && trigger.isTakenIn(machine.stateNumber())) {
                 taking.put(labelOf(key.session()), key);
             }
         });
