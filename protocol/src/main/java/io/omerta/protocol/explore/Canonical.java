@@ -25,7 +25,7 @@ final class Canonical {
     private final TermHash hashes;
     private final StructuralHash hash = new StructuralHash();
 
-    private final Reactions reactions;
+    private final ChannelPlaces channels;
 
     private final StateParts parts;
     private final NamedRows fingerprints = new NamedRows(2);
@@ -74,7 +74,7 @@ final class Canonical {
                 .toArray(long[][]::new);
         this.ordered = ordered;
         this.hashes = hashes;
-        this.reactions = reactions;
+        this.channels = new ChannelPlaces(reactions);
         this.parts = new StateParts(hashes, reactions);
         this.classes =
                 ticks || order.comparesIdentities() ? List.of() : classes(session, named, offered, order.usesSession());
@@ -122,6 +122,9 @@ final class Canonical {
 
     Fingerprint fingerprint(SystemState state) {
         parts.take(state);
+        if (ordered) {
+            channels.take(state.letters);
+        }
         long naming = Naming.OWN;
         for (Alike alike : classes) {
             naming |= alike.mask; // which of a later class is which must not count for the looks of an earlier one
@@ -180,7 +183,7 @@ final class Canonical {
         } else if (letter >= state.letters.length) {
             return 1;
         }
-        return ordered ? reactions.placeInChannel(state.letters, letter) + 1 : Flight.copies(state.letters[letter]);
+        return ordered ? channels.of(letter) + 1 : Flight.copies(state.letters[letter]);
     }
 
     /** The fingerprint under a naming. All parts are bags: each tells by itself whom it is about. */
@@ -196,7 +199,7 @@ final class Canonical {
             } else if (letter >= state.letters.length) {
                 sum.add(high, low, 1);
             } else if (ordered) {
-                addWith(high, low, reactions.placeInChannel(state.letters, letter));
+                addWith(high, low, channels.of(letter));
             } else {
                 sum.add(high, low, Flight.copies(state.letters[letter]));
             }

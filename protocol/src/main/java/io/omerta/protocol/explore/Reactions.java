@@ -115,17 +115,16 @@ final class Reactions {
         return known != null ? known : steps(actor, CALL + call.number(), call.input());
     }
 
-    /** How many letters before one in an ordered {@link Flight} have its sender and its recipient. */
-    int placeInChannel(long[] flight, int place) {
+    /** Whether no letter before one of a flight has the same sender and recipient. */
+    boolean isFirstInChannel(long[] flight, int place) {
         Member from = letter(Flight.number(flight[place])).from();
-        int earlier = 0;
-        for (int i = 0; i < place; i++) {
+        for (int i = place - 1; i >= 0; i--) {
             if (Flight.to(flight[i]) == Flight.to(flight[place])
                     && letter(Flight.number(flight[i])).from() == from) {
-                earlier++;
+                return false;
             }
         }
-        return earlier;
+        return true;
     }
 
     /** A member as it was before it made some random draws, which it will not make again. */

@@ -29,6 +29,9 @@ final class StateSums {
     private final @Nullable TermHash terms;
     private final boolean ordered;
     private final StructuralHash hash = new StructuralHash();
+    private final ChannelPlaces channels;
+    private final Sum whole = new Sum();
+    private final Sum one = new Sum();
     private final PartWords actors = new PartWords();
     private final PartWords letters = new PartWords();
     private final PartWords answers = new PartWords();
@@ -37,6 +40,7 @@ final class StateSums {
     /** @param terms by which parts are compared; null if each is equal to itself only */
     StateSums(Reactions reactions, @Nullable TermHash terms, boolean ordered) {
         this.reactions = reactions;
+        this.channels = new ChannelPlaces(reactions);
         this.terms = terms;
         this.ordered = ordered;
     }
@@ -47,27 +51,30 @@ final class StateSums {
     }
 
     Fingerprint fingerprint(SystemState state) {
-        Sum sum = new Sum();
+        whole.set(0, 0);
         for (ActorState actor : state.actors) {
-            addActor(sum, actor, 1);
+            addActor(whole, actor, 1);
+        }
+        if (ordered) {
+            channels.take(state.letters);
         }
         for (int i = 0; i < state.letters.length; i++) {
             int letter = Flight.number(state.letters[i]);
             if (ordered) {
-                Sum one = new Sum();
+                one.set(0, 0);
                 addLetter(one, letter, 1);
-                hash.clear().add(one.high).add(one.low).add(reactions.placeInChannel(state.letters, i));
-                sum.add(hash.high(), hash.low(), 1);
+                hash.clear().add(one.high).add(one.low).add(channels.of(i));
+                whole.add(hash.high(), hash.low(), 1);
             } else {
-                addLetter(sum, letter, Flight.copies(state.letters[i]));
+                addLetter(whole, letter, Flight.copies(state.letters[i]));
             }
         }
         for (Answer answer : state.answers) {
-            addAnswer(sum, answer);
+            addAnswer(whole, answer);
         }
-        addCalls(sum, state.called);
-        addBudget(sum, state);
-        return sum.fingerprint();
+        addCalls(whole, state.called);
+        addBudget(whole, state);
+        return whole.fingerprint();
     }
 
     /** The faults that are left, and the clock. */

@@ -109,7 +109,7 @@ final class Successors {
 
     /** Whether a letter can arrive now. */
     boolean isNext(long[] flight, int place) {
-        return !ordered || reactions.placeInChannel(flight, place) == 0;
+        return !ordered || reactions.isFirstInChannel(flight, place);
     }
 
     private void addDeliveries(SystemState state, long members, Moves found) {
