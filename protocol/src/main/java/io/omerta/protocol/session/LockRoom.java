@@ -1,8 +1,6 @@
 package io.omerta.protocol.session;
 
 import io.omerta.protocol.wire.PeerId;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Room beyond the {@link SessionLimits} for machines that look after a lock of version 2. Whoever rents or lends many machines asks
@@ -15,11 +13,11 @@ final class LockRoom {
 
     private static final int MACHINES_MAX = 4 * PER_PEER_MAX;
 
-    private final Map<PeerId, Integer> byOpener = new TreeMap<>();
+    private final Openers openers = new Openers();
     private int machines;
 
     boolean takes(PeerId opener) {
-        return machines < MACHINES_MAX && byOpener.getOrDefault(opener, 0) < PER_PEER_MAX;
+        return machines < MACHINES_MAX && openers.sessionsOf(opener) < PER_PEER_MAX;
     }
 
     int machines() {
@@ -28,11 +26,11 @@ final class LockRoom {
 
     void add(PeerId opener) {
         machines++;
-        byOpener.merge(opener, 1, Integer::sum);
+        openers.count(opener, 1);
     }
 
     void remove(PeerId opener) {
         machines--;
-        byOpener.computeIfPresent(opener, (same, count) -> count == 1 ? null : count - 1);
+        openers.count(opener, -1);
     }
 }
