@@ -123,6 +123,9 @@ final class SwarmRunCommand implements Callable<Integer> {
                 throw new InvalidInputException("--sum: " + e.getMessage());
             }
         }
+        if (count > 1 && !each.isEmpty() && !each.contains("{i}") && !each.contains("OMERTA_TASK")) {
+            terminal.err().println("warning: --each has no {i}, so it adds the same to the command of every task");
+        }
         SwarmResults results = new SwarmResults(terminal, desk, out);
         // Before the job is asked for: the node begins it whether or not this program is there to hear of it.
         CompletableFuture<String> begun = new CompletableFuture<>();

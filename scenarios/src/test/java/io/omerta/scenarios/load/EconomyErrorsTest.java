@@ -26,6 +26,12 @@ class EconomyErrorsTest {
                 "a panel of 5 needs as many verifiers; there are 3");
     }
 
+    @Test
+    void aKeyOfNetworksBesideAnEconomyIsNotAnsweredByAskingForANetwork() {
+        assertFirstLine(
+                "{type: partition-spend}\nfaults: []", "\"economy\" does not go with \"faults\" in the scenario");
+    }
+
     private static void assertFirstLine(String economy, String problem) {
         String message = Examples.messageOf("schema_version: 1\neconomy: " + economy + "\n");
         String first = message.lines().findFirst().orElse("");

@@ -180,11 +180,6 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
     private boolean checkAlternatives(Fields fields, YamlNode.Mapping mapping) {
         Alternative meant = meant(mapping);
         int before = fields.reading().problems().count();
-        for (Key<?> key : meant.required()) {
-            if (mapping.find(key.name()) == null) {
-                missing(key, mapping, fields.reading());
-            }
-        }
         for (Alternative other : alternatives) {
             for (Key<?> key : other.all()) {
                 YamlNode.Entry entry = mapping.find(key.name());
@@ -197,6 +192,14 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
                                             + fields.reading().label(),
                                     "remove one of the two");
                 }
+            }
+        }
+        if (fields.reading().problems().count() > before) {
+            return false; // which keys are missing depends on which of the two is removed
+        }
+        for (Key<?> key : meant.required()) {
+            if (mapping.find(key.name()) == null) {
+                missing(key, mapping, fields.reading());
             }
         }
         return fields.reading().problems().count() == before;
