@@ -11,6 +11,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.agents.policy.RecordedDecision;
+import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
@@ -34,6 +35,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a scenario, all its variants and replications, and puts together what is reported. */
@@ -229,12 +231,7 @@ public final class ScenarioRun {
                 .forEach(note -> notes.add(part.variant() + ": " + note)));
         notes.addAll(charts.notes());
         notes.addAll(warnings());
-        List<String> shown = new ArrayList<>();
-        charts.all().forEach(chart -> shown.add(chart.id()));
-        tables.forEach(table -> shown.add(table.id()));
-        Set<String> measured = new LinkedHashSet<>();
-        byVariant.values().forEach(own -> measured.addAll(own.keySet()));
-        UnknownLeads.of(scenario.report().lead(), measured, shown).forEach(each -> notes.add(Warnings.note(each)));
+        notes.addAll(unknownLeads(byVariant, charts.all(), tables));
         return new RunOutcome(
                 new RunResult(
                         scenario.name(),
@@ -254,6 +251,18 @@ public final class ScenarioRun {
                 decisionsInOrder(),
                 coverage,
                 RunData.of(scenario, metrics, findingsByVariant()));
+    }
+
+    private List<String> unknownLeads(
+            Map<String, Map<String, Metric>> byVariant, List<Chart> charts, List<Table> tables) {
+        Set<String> measured = new LinkedHashSet<>();
+        byVariant.values().forEach(own -> measured.addAll(own.keySet()));
+        List<String> shown = Stream.concat(
+                        charts.stream().map(Chart::id), tables.stream().map(Table::id))
+                .toList();
+        return UnknownLeads.of(scenario.report().lead(), measured, shown).stream()
+                .map(Warnings::note)
+                .toList();
     }
 
     /** What the reader should see first, and when something was different from the rest of the run. */
