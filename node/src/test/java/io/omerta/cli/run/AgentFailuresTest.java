@@ -68,6 +68,24 @@ class AgentFailuresTest {
         assertTrue(transcript.err().contains("after 1 attempt; the server cannot be reached"), transcript.err());
     }
 
+    /** A part may be of a suite, of whose scenarios only one lacks it. */
+    @Test
+    void aPartOfAStudyNamesTheScenarioThatLacksItsKey() {
+        transcript = Transcript.ofFiles();
+        int exit = Omerta.run(
+                transcript.terminal(),
+                "run",
+                SCENARIO,
+                "--shard=1/2",
+                "--out=" + folder.resolve("out"),
+                "--set=agents.conversations.mode=live",
+                "--set=agents.members[0].decides.base_url=http://127.0.0.1:1",
+                "--set=agents.members[0].decides.key_variable=OMERTA_NO_SUCH_KEY");
+
+        assertEquals(3, exit);
+        assertTrue(transcript.err().contains("agent-consumer: agent \"buyer\" needs the key"), transcript.err());
+    }
+
     @Test
     void aKeyThatIsNotSetIsNamed() {
         int exit = run("agents.conversations.mode=live", "agents.members[0].decides.key_variable=OMERTA_NO_SUCH_KEY");

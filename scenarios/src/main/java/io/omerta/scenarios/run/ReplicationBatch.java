@@ -94,14 +94,14 @@ public final class ReplicationBatch {
 
     private Boolean run(ReplicationContext context, Task task, RunContext.TraceSinks traces) {
         Scenario scenario = task.scenario();
-        Shared shared = shared(scenario);
-        if (shared.hasAgents()) {
-            repeatable = false; // they may spend budgets
-        }
         long seed = RandomStreams.replicationSeed(scenario.seed(), task.replication());
         List<RecordedDecision> decisions = Collections.synchronizedList(new ArrayList<>());
         ReplicationFindings findings;
         try {
+            Shared shared = shared(scenario);
+            if (shared.hasAgents()) {
+                repeatable = false; // they may spend budgets
+            }
             findings = new ScenarioReplication(
                             scenario,
                             traces.of(task.variant()),
