@@ -231,7 +231,8 @@ public final class ScenarioRun {
                 .forEach(note -> notes.add(part.variant() + ": " + note)));
         notes.addAll(charts.notes());
         notes.addAll(warnings());
-        notes.addAll(unknownLeads(byVariant, charts.all(), tables));
+        List<Chart> drawn = charts.all();
+        notes.addAll(unknownLeads(byVariant, drawn, tables));
         return new RunOutcome(
                 new RunResult(
                         scenario.name(),
@@ -243,7 +244,7 @@ public final class ScenarioRun {
                         verdicts,
                         metrics,
                         tables,
-                        charts.all(),
+                        drawn,
                         notes,
                         highlights(verdicts)),
                 traces,
