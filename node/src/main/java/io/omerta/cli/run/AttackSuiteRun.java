@@ -101,7 +101,7 @@ final class AttackSuiteRun {
             int ids = longest(entries, entry -> entry.attack().id());
             int titles = Math.min(
                     LONGEST_TITLE, longest(entries, entry -> entry.scenario().title()));
-            series.run(items(entries), cancellation, (place, member) -> {
+            ScenarioSeries.Ended ended = series.run(items(entries), cancellation, (place, member) -> {
                 Entry entry = entries.get(place);
                 Attacked attacked = new Attacked(member, AttackResult.of(entry, member.outcome()));
                 attacks.add(attacked);
@@ -111,7 +111,7 @@ final class AttackSuiteRun {
             });
             return attacks.isEmpty()
                     ? RunOptions.nothing(series.terminal())
-                    : finish(suite, attacks, before, directory);
+                    : finish(suite, attacks, ended.seconds(), before, directory);
         } finally {
             directory.discard();
         }
@@ -170,7 +170,8 @@ final class AttackSuiteRun {
         return text + " ".repeat(Math.max(0, width - text.length()));
     }
 
-    private CliExit finish(Suite suite, List<Attacked> attacks, @Nullable AttackRecord before, RunDirectory directory)
+    private CliExit finish(
+            Suite suite, List<Attacked> attacks, double seconds, @Nullable AttackRecord before, RunDirectory directory)
             throws IOException {
         List<AttackResult> results = attacks.stream().map(Attacked::result).toList();
         BaselineComparison comparison = before == null
@@ -179,6 +180,7 @@ final class AttackSuiteRun {
         RunResult result = AttackSuite.of(
                 suite,
                 attacks,
+                seconds,
                 comparison,
                 directory.draft(),
                 series.arguments(),

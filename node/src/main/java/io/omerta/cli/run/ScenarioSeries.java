@@ -2,7 +2,6 @@ package io.omerta.cli.run;
 
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.ProgramIdentity;
-import io.omerta.cli.process.ResultWriting;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
@@ -14,9 +13,6 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
-import io.omerta.scenarios.run.RunOutcome;
-import io.omerta.scenarios.run.ScenarioReplication;
-import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.scenarios.run.Warnings;
 import io.omerta.scenarios.suite.SuiteReport.Member;
 import io.omerta.sim.replication.CancellationToken;
@@ -27,7 +23,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs scenarios one after the other, each with a report of its own.
+ * Runs scenarios side by side, each with a report of its own.
  *
  * @param studyOptions which replications are run by other processes
  * @param arguments the command line
@@ -42,6 +38,12 @@ record ScenarioSeries(
         BuildInfo build) {
     /** A scenario and the file that it was read from. */
     record Item(Path file, Scenario scenario) {}
+
+    /**
+     * @param members those that gave a result, in order
+     * @param seconds that all took together
+     */
+    record Ended(List<Member> members, double seconds) {}
 
     /**
      * Has to be asked of each before it is run.
@@ -89,59 +91,35 @@ record ScenarioSeries(
     /**
      * Runs them until the end or an interruption.
      *
-     * @param ended told of each that gave a result, with its place in the list, before the next begins
-     * @return those that gave a result, in order
+     * @param ended told of each that gave a result, in order, with its place in the list
      */
-    List<Member> run(List<Item> items, CancellationToken cancellation, BiConsumer<Integer, Member> ended) {
-        List<Member> members = new ArrayList<>();
-        String program = ProgramIdentity.of(build);
-        try (ProgressLine progress = new ProgressLine(terminal)) {
-            for (int i = 0; i < items.size() && !cancellation.isCancelled(); i++) {
-                String place = (i + 1) + "/" + items.size() + " ";
-                Member member = run(items.get(i), place, program, cancellation, progress);
-                if (member != null) {
-                    members.add(member);
-                    progress.close();
-                    ended.accept(i, member);
-                }
-            }
+    Ended run(List<Item> items, CancellationToken cancellation, BiConsumer<Integer, Member> ended) {
+        List<SeriesInFolders.Item> runs = new ArrayList<>();
+        for (Item item : items) {
+            String place = (runs.size() + 1) + "/" + items.size() + " "
+                    + item.scenario().name();
+            runs.add(new SeriesInFolders.Item(place, item.scenario(), commandLine(item)));
         }
-        return members;
+        List<Member> members = new ArrayList<>();
+        try (ProgressLine progress = new ProgressLine(terminal)) {
+            double seconds = new SeriesInFolders(runOptions, studyOptions.known(), build, progress)
+                    .run(
+                            runs,
+                            cancellation,
+                            (outcome, folder) -> new Member(outcome.summary(), folder),
+                            (member, place) -> {
+                                members.add(member);
+                                progress.close();
+                                ended.accept(place, member);
+                            });
+            return new Ended(members, seconds);
+        }
     }
 
     /** What programs read of all of them. */
     static RunData data(List<Member> members) {
         return RunData.of(
                 members.stream().map(member -> member.outcome().data()).toList());
-    }
-
-    /** Runs one scenario and writes its own report; null if it was interrupted before a replication had finished. */
-    private @Nullable Member run(
-            Item item, String place, String program, CancellationToken cancellation, ProgressLine progress) {
-        RunDirectory directory = RunDirectory.prepare(runOptions.out(), item.scenario(), program);
-        try {
-            RunOutcome outcome = ScenarioRun.runChecked(
-                    item.scenario(),
-                    runOptions
-                            .context(
-                                    commandLine(item),
-                                    build,
-                                    progress,
-                                    told -> place + item.scenario().name() + ": " + told,
-                                    cancellation,
-                                    variant -> ScenarioReplication.UNWATCHED)
-                            .with(studyOptions.known()));
-            if (outcome.traces().isEmpty()) {
-                return null;
-            }
-            try (ResultWriting writing =
-                    new ResultWriting(progress::println, outcome.traces().size())) {
-                return new Member(
-                        outcome.summary(), directory.finish(outcome, item.file().toString()));
-            }
-        } finally {
-            directory.discard();
-        }
     }
 
     /** The command that runs one of them alone. */

@@ -142,12 +142,17 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
             throws IOException {
         RunDirectory directory = series.prepare(suite, items);
         try {
-            List<Member> members = series.run(items, cancellation, (place, member) -> {});
+            ScenarioSeries.Ended ended = series.run(items, cancellation, (place, member) -> {});
+            List<Member> members = ended.members();
             if (members.isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
             RunResult result = SuiteReport.of(
-                    suite, members, series.arguments(), RunCommandLine.ofSuite(path.toString(), overrides()));
+                    suite,
+                    members,
+                    ended.seconds(),
+                    series.arguments(),
+                    RunCommandLine.ofSuite(path.toString(), overrides()));
             ScenarioSeries.data(members).write(directory.draft());
             Path finished = directory.finish(result);
             return runOptions.finish(terminal, result, finished);

@@ -4,7 +4,6 @@ import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
 import io.omerta.cli.process.ProgramIdentity;
-import io.omerta.cli.process.ResultWriting;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
@@ -19,9 +18,7 @@ import io.omerta.scenarios.run.KnownReplications;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunDirectory;
-import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.ScenarioReplication;
-import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.scenarios.run.TraceHash;
 import io.omerta.scenarios.shard.FoundParts;
 import io.omerta.scenarios.shard.Shard;
@@ -36,8 +33,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -62,8 +60,6 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
 
     @Mixin
     private StudyOptions studyOptions = new StudyOptions();
-
-    private int reused;
 
     public SweepCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -104,34 +100,18 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
 
     private CliExit run(Scenario scenario, Sweep sweep, CancellationToken cancellation) throws IOException {
         BuildInfo build = BuildInfo.ofProcess();
-        String program = ProgramIdentity.of(build);
-        RunDirectory directory = RunDirectory.prepareSweep(runOptions.out(), scenario, program);
+        RunDirectory directory = RunDirectory.prepareSweep(runOptions.out(), scenario, ProgramIdentity.of(build));
         try {
             if (sweep.sensitivity() != null) {
                 return explore(scenario, sweep, sweep.sensitivity(), directory, build, cancellation);
             }
-            List<RunResult> points = new ArrayList<>();
-            try (ProgressLine progress = new ProgressLine(terminal)) {
-                for (Variant point : sweep.points()) {
-                    String place = (points.size() + 1) + "/" + sweep.points().size() + " " + point.name() + ": ";
-                    RunResult result = cancellation.isCancelled()
-                            ? null
-                            : run(point, place, build, program, cancellation, progress);
-                    if (result == null) {
-                        break;
-                    }
-                    points.add(result);
-                }
-            }
+            SortedMap<Integer, RunResult> points = new TreeMap<>();
+            double seconds = runPoints(sweep, build, cancellation, points);
             if (points.isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
-            if (reused > 0) {
-                terminal.err()
-                        .println(reused + " of " + sweep.points().size() + " points were not run again: "
-                                + runOptions.out() + " holds their results by this program");
-            }
-            RunResult result = SweepReport.of(scenario, sweep, points, manifest(scenario, points));
+            RunResult result =
+                    SweepReport.of(scenario, sweep, points, manifest(scenario, List.copyOf(points.values()), seconds));
             SweepReport.data(scenario, sweep, points).write(directory.draft());
             Path finished = directory.finish(result);
             return runOptions.finish(terminal, result, finished);
@@ -174,43 +154,45 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
         return FoundParts.ofPart(file);
     }
 
-    /** The result of a point: of an earlier run of the same, if there is one by the same program. */
-    private @Nullable RunResult run(
-            Variant point,
-            String place,
-            BuildInfo build,
-            String program,
-            CancellationToken cancellation,
-            ProgressLine progress)
+    /**
+     * Runs the points of which there is no earlier run by the same program.
+     *
+     * @param points takes the results of both kinds, by number
+     * @return the seconds that both kinds took
+     */
+    private double runPoints(
+            Sweep sweep, BuildInfo build, CancellationToken cancellation, SortedMap<Integer, RunResult> points)
             throws IOException {
-        Path earlier = RunDirectory.find(runOptions.out(), point.scenario(), program);
-        if (earlier != null) {
-            reused++;
-            return RunReport.read(earlier);
-        }
-        RunDirectory directory = RunDirectory.prepare(runOptions.out(), point.scenario(), program);
-        try {
-            RunOutcome outcome = ScenarioRun.runChecked(
-                    point.scenario(),
-                    runOptions
-                            .context(
-                                    commandLine(point),
-                                    build,
-                                    progress,
-                                    told -> place + told,
+        String program = ProgramIdentity.of(build);
+        List<Integer> numbers = new ArrayList<>();
+        List<SeriesInFolders.Item> missing = new ArrayList<>();
+        double seconds = 0;
+        try (ProgressLine progress = new ProgressLine(terminal)) {
+            for (int number = 0; number < sweep.points().size() && !cancellation.isCancelled(); number++) {
+                Variant point = sweep.points().get(number);
+                String place = (number + 1) + "/" + sweep.points().size() + " " + point.name();
+                progress.update(() -> place + ": looking for an earlier run");
+                Path earlier = RunDirectory.find(runOptions.out(), point.scenario(), program);
+                if (earlier == null) {
+                    numbers.add(number);
+                    missing.add(new SeriesInFolders.Item(place, point.scenario(), commandLine(point)));
+                } else {
+                    RunResult result = RunReport.read(earlier);
+                    points.put(number, result);
+                    seconds += result.manifest().wallSeconds();
+                }
+            }
+            if (!points.isEmpty()) {
+                progress.println(points.size() + " of " + sweep.points().size() + " points were not run again: "
+                        + runOptions.out() + " holds their results by this program");
+            }
+            return seconds
+                    + new SeriesInFolders(runOptions, studyOptions.known(), build, progress)
+                            .run(
+                                    missing,
                                     cancellation,
-                                    variant -> ScenarioReplication.UNWATCHED)
-                            .with(studyOptions.known()));
-            if (outcome.traces().isEmpty()) {
-                return null;
-            }
-            try (ResultWriting writing =
-                    new ResultWriting(progress::println, outcome.traces().size())) {
-                directory.finish(outcome, scenarioOptions.file().toString());
-            }
-            return outcome.result();
-        } finally {
-            directory.discard();
+                                    (outcome, folder) -> outcome.result(),
+                                    (result, place) -> points.put(numbers.get(place), result));
         }
     }
 
@@ -222,13 +204,11 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
         return new RunCommandLine(whole.arguments(), whole.file(), whole.variant(), overrides);
     }
 
-    private RunResult.Manifest manifest(Scenario scenario, List<RunResult> points) {
+    private RunResult.Manifest manifest(Scenario scenario, List<RunResult> points, double seconds) {
         RunResult.Manifest first = points.get(0).manifest();
-        double seconds = 0;
         int replications = 0;
         List<RunResult.ReplicationTrace> traces = new ArrayList<>();
         for (RunResult point : points) {
-            seconds += point.manifest().wallSeconds();
             replications += point.manifest().replications();
             traces.addAll(point.manifest().replicationTraces());
         }

@@ -12,10 +12,13 @@ import org.jfree.chart.text.TextUtils;
 
 /**
  * A chart laid out once and drawn as SVG and as PNG. The same chart gives the same bytes on the same fonts, in every
- * locale and time zone. Values that an axis cannot show are left out and counted in a line under the plot.
+ * locale and time zone. Values that an axis cannot show are left out and counted in a line under the plot. Several threads may draw.
  */
 public final class ChartDrawing {
     private static final int PNG_SCALE = 2;
+
+    /** Held while JFreeChart or Batik work: their drawings share formats of numbers, which are not promised to be safe for threads. */
+    private static final Object LIBRARIES = new Object();
 
     static {
         // Before the first AWT class reads it: a report is often written where there is no display.
@@ -46,7 +49,13 @@ public final class ChartDrawing {
      * @throws IllegalStateException if this machine has no font; the message is one line for people
      */
     public static ChartDrawing of(Chart chart, ChartContext context) {
-        requireFonts();
+        synchronized (LIBRARIES) {
+            requireFonts();
+            return laidOut(chart, context);
+        }
+    }
+
+    private static ChartDrawing laidOut(Chart chart, ChartContext context) {
         if (chart instanceof Chart.Bars bars) {
             Idle idle = Idle.leftOut(bars);
             return new ChartDrawing(idle.chart(), BarsFigure.of(idle, context));
@@ -97,12 +106,14 @@ public final class ChartDrawing {
      *     underscore, starting with a letter
      */
     public String svg(String idPrefix) {
-        SvgCanvas canvas = new SvgCanvas(idPrefix, width, height);
-        ChartRenderingInfo drawn = new ChartRenderingInfo();
-        draw(canvas.graphics(), drawn);
-        String text = canvas.text(chart.title(), chart.caption());
-        int end = text.lastIndexOf("</svg");
-        return text.substring(0, end) + PointHints.svg(chart, drawn) + text.substring(end);
+        synchronized (LIBRARIES) {
+            SvgCanvas canvas = new SvgCanvas(idPrefix, width, height);
+            ChartRenderingInfo drawn = new ChartRenderingInfo();
+            draw(canvas.graphics(), drawn);
+            String text = canvas.text(chart.title(), chart.caption());
+            int end = text.lastIndexOf("</svg");
+            return text.substring(0, end) + PointHints.svg(chart, drawn) + text.substring(end);
+        }
     }
 
     /** A PNG image with two pixels for each unit of the SVG: 1600 pixels wide for a chart of the usual size. */
@@ -112,7 +123,9 @@ public final class ChartDrawing {
         graphics.scale(PNG_SCALE, PNG_SCALE);
         graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
         graphics.setRenderingHint(RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON);
-        draw(graphics, new ChartRenderingInfo(null));
+        synchronized (LIBRARIES) {
+            draw(graphics, new ChartRenderingInfo(null));
+        }
         graphics.dispose();
         return PngImage.of(image);
     }

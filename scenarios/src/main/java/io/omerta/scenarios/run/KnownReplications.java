@@ -1,11 +1,7 @@
 package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.sim.agents.policy.RecordedDecision;
-import io.omerta.sim.replication.Replication;
-import io.omerta.sim.study.ReplicationFindings;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Replications that were run before, here or on another machine. Safe for use by several threads. */
@@ -31,23 +27,5 @@ public interface KnownReplications {
     /** Names a scenario without variants by everything that decides its outcome. */
     static String key(Scenario scenario) {
         return TraceHash.sha256(RunDirectory.identity(scenario));
-    }
-
-    /** Replications that run only where they are not known. */
-    default Replication<ReplicationFindings> orElse(
-            Scenario scenario, Replication<ReplicationFindings> run, Consumer<RecordedDecision> decisions) {
-        if (this == NONE) {
-            return run;
-        }
-        String key = key(scenario);
-        return context -> {
-            FoundReplication found = find(key, context.index());
-            if (found == null) {
-                return run.run(context);
-            }
-            found.decisions().forEach(line -> decisions.accept(RecordedDecision.ofLine(line)));
-            context.executed(found.findings().trace().events());
-            return found.findings();
-        };
     }
 }

@@ -44,6 +44,11 @@ public record RunContext(
         return new RunContext(threads, command, commit, dirty, clock, progress, cancellation, traces, before);
     }
 
+    /** The same for what another command asks for. */
+    RunContext with(RunCommandLine other) {
+        return new RunContext(threads, other, commit, dirty, clock, progress, cancellation, traces, known);
+    }
+
     /** Told how far a run has come, on the thread that runs it. */
     @FunctionalInterface
     public interface RunProgress {
@@ -51,7 +56,7 @@ public record RunContext(
          * @param variant name of the variant being run, or ""
          * @param completed replications finished, of all variants
          * @param total replications asked for, of all variants
-         * @param events events executed in this variant
+         * @param events events executed, in all variants
          */
         void progress(String variant, int completed, int total, long events);
 

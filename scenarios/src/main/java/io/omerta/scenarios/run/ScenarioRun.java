@@ -1,65 +1,23 @@
 package io.omerta.scenarios.run;
 
-import io.omerta.scenarios.data.RunData;
-import io.omerta.scenarios.live.ModelAccess;
-import io.omerta.scenarios.model.Attack;
-import io.omerta.scenarios.model.Attack.Control;
-import io.omerta.scenarios.model.Expectation;
-import io.omerta.scenarios.model.Precision;
-import io.omerta.scenarios.model.PublishedFigure;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Variant;
-import io.omerta.sim.agents.node.AgentsSpec;
-import io.omerta.sim.agents.policy.RecordedDecision;
-import io.omerta.sim.record.Chart;
-import io.omerta.sim.record.Highlights;
-import io.omerta.sim.record.Metric;
-import io.omerta.sim.record.Outcome;
-import io.omerta.sim.record.RunResult;
-import io.omerta.sim.record.RunResult.Completion;
-import io.omerta.sim.record.Table;
-import io.omerta.sim.record.Verdict;
-import io.omerta.sim.replication.ReplicationFailure;
-import io.omerta.sim.replication.ReplicationResults;
-import io.omerta.sim.stats.Observation;
-import io.omerta.sim.study.Coverage;
-import io.omerta.sim.study.ReplicationFindings;
-import io.omerta.sim.study.Study;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.LongFunction;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Runs a scenario, all its variants and replications, and puts together what is reported. */
 public final class ScenarioRun {
     private final Scenario scenario;
     private final RunContext context;
-    private final FittingReplications fitting;
-    private final long startedMillis;
-    private final List<Part> parts = new ArrayList<>();
-    private final List<AttackTrial> attacks = new ArrayList<>();
+    private final List<VariantRun> variants;
 
-    /** Of agents, by variant: replications of several variants have the same seeds. */
-    private final Map<String, Queue<RecordedDecision>> decisions = new LinkedHashMap<>();
-
-    private boolean complete = true;
-
-    /** One variant's scenario with what was found. */
-    private record Part(String variant, Scenario scenario, List<ReplicationFindings> findings) {}
-
-    private ScenarioRun(Scenario scenario, RunContext context) {
+    /** One that has not begun; {@link Rounds} runs it. */
+    ScenarioRun(Scenario scenario, RunContext context) {
         this.scenario = scenario;
         this.context = context;
-        this.fitting = new FittingReplications(context);
-        this.startedMillis = context.clock().millis();
+        this.variants = scenario.variants().isEmpty()
+                ? List.of(new VariantRun(scenario.name(), "", scenario, context))
+                : scenario.variants().stream()
+                        .map(variant -> new VariantRun(scenario.name(), variant.name(), variant.scenario(), context))
+                        .toList();
     }
 
     /**
@@ -76,30 +34,14 @@ public final class ScenarioRun {
 
     /** The same for a scenario that has passed {@link EarlyRefusal#check}, which builds its whole network. */
     public static RunOutcome runChecked(Scenario scenario, RunContext context) {
+        long startedMillis = context.clock().millis();
         ScenarioRun run = new ScenarioRun(scenario, context);
-        run.runParts();
-        return run.outcome();
-    }
-
-    private void runParts() {
-        int total = replications();
-        if (scenario.variants().isEmpty()) {
-            runPart("", scenario, 0, total);
-            return;
-        }
-        int before = 0;
-        for (Variant variant : scenario.variants()) {
-            if (context.cancellation().isCancelled()) {
-                complete = false;
-                return;
-            }
-            runPart(variant.name(), variant.scenario(), before, total);
-            before += variant.scenario().replications();
-        }
+        Rounds.run(List.of(run), context, Rounds.Company.NOBODY);
+        return run.outcome(startedMillis);
     }
 
     /** Replications asked for, of all variants; the most there may be where a precision ends them. */
-    private int replications() {
+    static int replications(Scenario scenario) {
         return scenario.variants().isEmpty()
                 ? scenario.replications()
                 : scenario.variants().stream()
@@ -107,339 +49,30 @@ public final class ScenarioRun {
                         .sum();
     }
 
-    private void runPart(String variant, Scenario part, int completedBefore, int total) {
-        AgentsSpec all = AgentServices.agentsOf(part);
-        AgentServices agents = new AgentServices(
-                ModelAccess.open(all, System::getenv),
-                decisions.computeIfAbsent(variant, any -> new ConcurrentLinkedQueue<>())::add);
-        List<ReplicationFindings> findings = new ArrayList<>();
-        try {
-            int wanted = wanted(part, findings);
-            while (complete && findings.size() < wanted) {
-                int before = findings.size();
-                ReplicationResults<ReplicationFindings> results = fitting.run(
-                        part.seed(),
-                        before,
-                        wanted,
-                        context.known()
-                                .orElse(
-                                        part,
-                                        new ScenarioReplication(
-                                                part, context.traces().of(variant), agents),
-                                        agents.log()),
-                        all::isEmpty,
-                        (completed, count, events) -> context.progress()
-                                .progress(variant, completedBefore + before + completed, total, events));
-                complete = results.complete();
-                findings.addAll(results.values());
-                wanted = wanted(part, findings);
-            }
-            parts.add(new Part(variant, part, findings));
-        } catch (ReplicationFailure failure) {
-            if (failure.getCause() instanceof EventLog.UnwritableException unwritable) {
-                throw unwritable;
-            }
-            AgentFailure.tell(scenario.name(), variant, failure);
-            throw new FailedRun(scenario.name(), variant, failure, context.command());
-        }
+    /** In their order; the scenario itself if it has none. */
+    List<VariantRun> variants() {
+        return variants;
     }
 
-    /** How many replications there should be, by what those so far have found. */
-    private static int wanted(Scenario part, List<ReplicationFindings> findings) {
-        Precision precision = part.precision();
-        if (precision == null) {
-            return part.replications();
-        }
-        double[] values = findings.stream()
-                .mapToDouble(finding -> finding.observations().stream()
-                        .filter(observation -> observation.name().equals(precision.metric()))
-                        .mapToDouble(Observation::value)
-                        .findFirst()
-                        .orElse(Double.NaN))
-                .toArray();
-        return precision.rule().wanted(values, part.confidence());
+    boolean isComplete() {
+        return variants.stream().allMatch(VariantRun::isComplete);
     }
 
-    private List<String> warnings() {
-        List<String> warnings = new ArrayList<>(IdleSettings.of(scenario));
-        Map<String, List<String>> sentences = new LinkedHashMap<>();
-        Map<String, List<ReplicationFindings>> findings = new LinkedHashMap<>();
-        for (Part part : parts) {
-            findings.put(part.variant(), part.findings());
-            Study study = new Study(part.findings(), part.scenario().confidence());
-            warnings.addAll(IdleFaults.of(part.variant(), part.scenario(), study));
-            List<String> undone =
-                    part.findings().stream().map(ReplicationFindings::undone).toList();
-            List<String> own = new ArrayList<>(EarlyEnds.of(part.scenario(), undone));
-            own.addAll(UnheardModels.of(part.scenario(), study));
-            sentences.put(part.variant(), own);
-        }
-        warnings.addAll(Warnings.once(sentences, "variants"));
-        if (scenario.attack() == null) { // attacks are meant to fail alike, and their controls must differ
-            warnings.addAll(EqualVariants.warnings(findings));
-        }
-        return warnings;
-    }
-
-    private RunOutcome outcome() {
-        List<Verdict> verdicts = new ArrayList<>();
-        List<Metric> metrics = new ArrayList<>();
-        List<ReplicationRecord> traces = new ArrayList<>();
-        VariantCharts charts = new VariantCharts(parts.size());
-        Set<String> badges = new LinkedHashSet<>();
-        Map<String, Map<String, Metric>> byVariant = new LinkedHashMap<>();
-        Map<String, Scenario> scenarios = new LinkedHashMap<>();
-        Coverage coverage = Coverage.NONE;
-        for (Part part : parts) {
-            Study study = new Study(part.findings(), part.scenario().confidence());
-            coverage = coverage.plus(study.coverage());
-            EvidenceBadge badge = EvidenceBadge.of(part.scenario());
-            badges.addAll(badge.notes());
-            scenarios.put(part.variant(), part.scenario());
-            List<Metric> own = study.metrics().stream().map(badge::on).toList();
-            byVariant.put(part.variant(), byName(own));
-            verdicts.addAll(verdicts(part, study, own));
-            own.forEach(metric -> metrics.add(named(part.variant(), metric)));
-            charts.add(part.variant(), study.charts().stream().map(badge::on).toList());
-            part.scenario().report().charts().forEach(recipe -> charts.add(part.variant(), recipe.charts(study)));
-            for (ReplicationFindings findings : part.findings()) {
-                traces.add(new ReplicationRecord(part.variant(), findings.trace(), findings.marks()));
-            }
-        }
-        badges.addAll(VersionNote.of(scenarios));
-        FigureChecks figures = new FigureChecks();
-        verdicts.addAll(verdicts(figures, byVariant));
-        List<Table> tables = new ArrayList<>();
-        if (scenario.attack() != null) {
-            tables.add(AttackTables.of(scenario.attack(), attacks));
-        }
-        tables.addAll(figures.tables());
-        if (scenario.comparison() != null) {
-            tables.addAll(VariantDifferences.of(scenario.comparison(), byVariant, scenario.confidence()));
-        }
-        tables.addAll(VariantTables.of(scenario, metrics));
-        coverage = coverage.plus(attackCoverage());
-        for (Part part : parts) {
-            if (part.scenario().swarm() != null) {
-                tables.add(SwarmTable.of(part.scenario().swarm(), part.variant(), part.findings()));
-            }
-        }
-        tables.addAll(CoverageTable.of(coverage));
-        List<String> notes = new ArrayList<>(scenario.report().notes());
-        parts.forEach(part -> part.scenario().report().notes().stream()
-                .filter(note -> !scenario.report().notes().contains(note))
-                .forEach(note -> notes.add(part.variant() + ": " + note)));
-        notes.addAll(charts.notes());
-        notes.addAll(warnings());
-        List<Chart> drawn = charts.all();
-        notes.addAll(unknownLeads(byVariant, drawn, tables));
-        return new RunOutcome(
-                new RunResult(
-                        scenario.name(),
-                        scenario.title(),
-                        introduction(badges),
-                        complete ? Completion.COMPLETE : Completion.INTERRUPTED,
-                        manifest(traces),
-                        scenario.resolvedYaml(),
-                        verdicts,
-                        metrics,
-                        tables,
-                        drawn,
-                        notes,
-                        highlights(verdicts)),
-                traces,
-                attacks,
-                decisionsInOrder(),
-                coverage,
-                RunData.of(scenario, metrics, findingsByVariant()));
-    }
-
-    private List<String> unknownLeads(
-            Map<String, Map<String, Metric>> byVariant, List<Chart> charts, List<Table> tables) {
-        Set<String> measured = new LinkedHashSet<>();
-        byVariant.values().forEach(own -> measured.addAll(own.keySet()));
-        List<String> shown = Stream.concat(
-                        charts.stream().map(Chart::id), tables.stream().map(Table::id))
+    /**
+     * What is reported of the variants that have found something; of the first if none has.
+     *
+     * @param startedMillis when it began, by the clock of its context
+     */
+    RunOutcome outcome(long startedMillis) {
+        List<OutcomeAssembly.Part> parts = variants.stream()
+                .map(VariantRun::part)
+                .filter(part -> !part.findings().isEmpty())
                 .toList();
-        return UnknownLeads.of(scenario.report().lead(), measured, shown).stream()
-                .map(Warnings::note)
-                .toList();
-    }
-
-    /** What the reader should see first, and when something was different from the rest of the run. */
-    private Highlights highlights(List<Verdict> verdicts) {
-        Map<String, Scenario> scenarios = new LinkedHashMap<>();
-        parts.forEach(part -> scenarios.put(part.variant(), part.scenario()));
-        List<String> lead = new ArrayList<>(scenario.report().lead());
-        if (scenario.attack() != null) {
-            lead.add(AttackTables.TABLE);
-        }
-        // Whatever else went wrong is the answer, unless the attack itself did.
-        boolean told = attacks.stream().anyMatch(trial -> trial.outcome() == Outcome.VIOLATED)
-                || verdicts.stream().noneMatch(verdict -> verdict.outcome() == Outcome.VIOLATED);
-        return new Highlights(told ? AttackTables.answer(attacks) : "", lead, Episodes.of(scenarios));
-    }
-
-    private Map<String, List<ReplicationFindings>> findingsByVariant() {
-        Map<String, List<ReplicationFindings>> findings = new LinkedHashMap<>();
-        parts.forEach(part -> findings.put(part.variant(), part.findings()));
-        return findings;
-    }
-
-    private Coverage attackCoverage() {
-        Attack attack = scenario.attack();
-        if (attack == null) {
-            return Coverage.NONE;
-        }
-        Map<String, Long> counts = new LinkedHashMap<>();
-        attacks.forEach(trial ->
-                trial.happened().forEach((claim, count) -> counts.merge(attack.id() + " " + claim, count, Long::sum)));
-        return new Coverage(Map.of(CoverageTable.ATTACKS, counts));
-    }
-
-    private Map<String, List<RecordedDecision>> decisionsInOrder() {
-        Map<String, List<RecordedDecision>> ordered = new LinkedHashMap<>();
-        decisions.forEach((variant, taken) -> ordered.put(
-                variant,
-                taken.stream()
-                        .sorted(Comparator.comparingLong(RecordedDecision::seed)
-                                .thenComparing(RecordedDecision::agent)
-                                .thenComparingLong(RecordedDecision::ordinal))
-                        .toList()));
-        return ordered;
-    }
-
-    /** What figures rest on is said before any of them is shown. */
-    private String introduction(Set<String> badges) {
-        List<String> paragraphs = new ArrayList<>(List.of(scenario.description().stripTrailing()));
-        paragraphs.addAll(badges);
-        return badges.isEmpty() ? scenario.description() : String.join("\n\n", paragraphs);
-    }
-
-    private List<Verdict> verdicts(Part part, Study study, List<Metric> metrics) {
-        LongFunction<String> replay = seed -> context.command().ofReplication(part.variant(), seed);
-        List<Verdict> verdicts = new ArrayList<>(study.verdicts(replay));
-        List<Verdict> ofPlugins = PluginCheck.of(part.scenario(), part.findings());
-        verdicts.addAll(ofPlugins);
-        ExpectationVerdict expectations = new ExpectationVerdict(
-                byName(metrics),
-                part.findings().stream().map(ReplicationFindings::trace).toList(),
-                replay,
-                part.scenario().confidence());
-        if (!part.findings().isEmpty()) {
-            Attack attack = part.scenario().attack();
-            if (attack != null) {
-                AttackTrial trial = attack(attack, part, verdicts, expectations, replay);
-                attacks.add(trial);
-                // A variant without a defence may break what the defence is there for.
-                verdicts.removeIf(verdict ->
-                        trial.isControl() && verdict.outcome() == Outcome.VIOLATED && !ofPlugins.contains(verdict));
-                verdicts.addAll(trial.verdicts());
-            }
-            for (Expectation expectation : part.scenario().expectations()) {
-                verdicts.add(expectations.of(expectation));
-            }
-        }
-        return verdicts.stream().map(verdict -> named(part.variant(), verdict)).toList();
-    }
-
-    private static AttackTrial attack(
-            Attack attack,
-            Part part,
-            List<Verdict> properties,
-            ExpectationVerdict expectations,
-            LongFunction<String> replay) {
-        // The scenario of a variant knows one control at most: itself.
-        Control control = attack.controls().isEmpty() ? null : attack.controls().get(0);
-        return new AttackJudgement(
-                        attack,
-                        part.findings(),
-                        properties,
-                        expectations,
-                        replay,
-                        part.scenario().confidence())
-                .of(part.variant(), control);
-    }
-
-    /** Each variant is put beside the figures as it has them itself; those of one id stand together. */
-    private List<Verdict> verdicts(FigureChecks checks, Map<String, Map<String, Metric>> byVariant) {
-        Map<String, List<Measured>> byId = new LinkedHashMap<>();
-        for (PublishedFigure figure : scenario.figures()) {
-            List<Measured> measured = byId.computeIfAbsent(figure.id(), any -> new ArrayList<>());
-            Metric difference = figure.less() == null ? null : difference(figure, byVariant);
-            if (difference != null) {
-                measured.add(new Measured(figure, figure.variant() + " less " + figure.less(), difference));
-            }
-        }
-        for (Part part : parts) {
-            for (PublishedFigure figure : part.scenario().figures()) {
-                Metric metric = byVariant.getOrDefault(part.variant(), Map.of()).get(figure.metric());
-                if (metric != null && figure.less() == null) {
-                    byId.computeIfAbsent(figure.id(), any -> new ArrayList<>())
-                            .add(new Measured(figure, part.variant(), metric));
-                }
-            }
-        }
-        List<Verdict> verdicts = new ArrayList<>();
-        for (List<Measured> ofOneId : byId.values()) {
-            ofOneId.forEach(
-                    each -> verdicts.add(named(each.variant(), checks.add(each.figure(), each.variant(), each.by()))));
-        }
-        return verdicts;
-    }
-
-    private record Measured(PublishedFigure figure, String variant, Metric by) {}
-
-    /** What a figure that is a difference is measured by; null if not both variants were run. */
-    private @Nullable Metric difference(PublishedFigure figure, Map<String, Map<String, Metric>> byVariant) {
-        Metric metric = byVariant
-                .getOrDefault(String.valueOf(figure.variant()), Map.of())
-                .get(figure.metric());
-        Metric less =
-                byVariant.getOrDefault(String.valueOf(figure.less()), Map.of()).get(figure.metric());
-        return metric == null || less == null
-                ? null
-                : VariantDifferences.difference(metric, less, scenario.confidence());
-    }
-
-    private static Map<String, Metric> byName(List<Metric> metrics) {
-        Map<String, Metric> byName = new LinkedHashMap<>();
-        metrics.forEach(metric -> byName.put(metric.name(), metric));
-        return byName;
-    }
-
-    private static Metric named(String variant, Metric metric) {
-        return variant.isEmpty()
-                ? metric
-                : new Metric(
-                        variant + "/" + metric.name(),
-                        metric.label() + " (" + variant + ")",
-                        metric.unit(),
-                        metric.perReplication(),
-                        metric.estimate());
-    }
-
-    private static Verdict named(String variant, Verdict verdict) {
-        return variant.isEmpty()
-                ? verdict
-                : new Verdict(
-                        variant + "/" + verdict.id(),
-                        verdict.kind(),
-                        variant + ": " + verdict.statement(),
-                        verdict.outcome(),
-                        verdict.measured(),
-                        verdict.evidence(),
-                        verdict.replay());
-    }
-
-    private RunResult.Manifest manifest(List<ReplicationRecord> traces) {
-        return RunManifest.of(
+        return OutcomeAssembly.of(
                 scenario,
                 context,
                 startedMillis,
-                complete ? traces.size() : replications(),
-                context.command().ofRun(),
-                TraceHash.ofRun(traces),
-                traces.stream().map(ReplicationRecord::trace).toList());
+                parts.isEmpty() ? List.of(variants.get(0).part()) : parts,
+                isComplete());
     }
 }

@@ -37,6 +37,7 @@ public final class AttackSuite {
      * The results of a suite of attacks as one run: a verdict for each attack and variant, and one for each regression.
      *
      * @param attacks what was run, in order; at least one
+     * @param seconds that all took together
      * @param comparison with an earlier run, or with nothing
      * @param directory where the report is going to be, for links to those of the attacks
      * @param arguments the command line
@@ -45,6 +46,7 @@ public final class AttackSuite {
     public static RunResult of(
             Suite suite,
             List<Attacked> attacks,
+            double seconds,
             BaselineComparison comparison,
             Path directory,
             List<String> arguments,
@@ -69,7 +71,7 @@ public final class AttackSuite {
                 suite.title(),
                 introduction(claims(members)),
                 complete ? Completion.COMPLETE : Completion.INTERRUPTED,
-                SuiteReport.manifest(suite, members, arguments, replayCommand),
+                SuiteReport.manifest(suite, members, seconds, arguments, replayCommand),
                 suite.resolvedYaml(),
                 verdicts,
                 List.of(),

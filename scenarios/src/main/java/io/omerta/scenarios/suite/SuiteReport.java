@@ -48,10 +48,12 @@ public final class SuiteReport {
      * The results of a suite as one: the verdicts of all, a table of the scenarios and one of all published figures.
      *
      * @param members what was run, in order; at least one
+     * @param seconds that all took together
      * @param arguments the command line
      * @param replayCommand command that runs the suite again
      */
-    public static RunResult of(Suite suite, List<Member> members, List<String> arguments, String replayCommand) {
+    public static RunResult of(
+            Suite suite, List<Member> members, double seconds, List<String> arguments, String replayCommand) {
         boolean complete = members.size() == suite.files().size()
                 && members.stream().allMatch(member -> member.result().completion() == Completion.COMPLETE);
         List<Verdict> verdicts = new ArrayList<>();
@@ -81,7 +83,7 @@ public final class SuiteReport {
                 suite.title(),
                 suite.description(),
                 complete ? Completion.COMPLETE : Completion.INTERRUPTED,
-                manifest(suite, members, arguments, replayCommand),
+                manifest(suite, members, seconds, arguments, replayCommand),
                 suite.resolvedYaml(),
                 verdicts,
                 List.of(),
@@ -178,18 +180,16 @@ public final class SuiteReport {
     }
 
     static RunResult.Manifest manifest(
-            Suite suite, List<Member> members, List<String> arguments, String replayCommand) {
+            Suite suite, List<Member> members, double seconds, List<String> arguments, String replayCommand) {
         RunResult.Manifest first = members.get(0).result().manifest();
         List<ReplicationTrace> traces = new ArrayList<>();
         Map<String, String> inputs = new TreeMap<>();
         inputs.put(suite.input().path(), suite.input().sha256());
-        double seconds = 0;
         int replications = 0;
         for (Member member : members) {
             RunResult.Manifest own = member.result().manifest();
             traces.addAll(own.replicationTraces());
             inputs.putAll(own.inputs());
-            seconds += own.wallSeconds();
             replications += own.replications();
         }
         return new RunResult.Manifest(

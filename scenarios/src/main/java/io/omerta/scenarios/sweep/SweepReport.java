@@ -19,7 +19,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +31,9 @@ public final class SweepReport {
     private static final String TABLE = "points";
 
     private final Sweep sweep;
-    private final List<RunResult> points;
+    private final SortedMap<Integer, RunResult> points;
 
-    private SweepReport(Sweep sweep, List<RunResult> points) {
+    private SweepReport(Sweep sweep, SortedMap<Integer, RunResult> points) {
         this.sweep = sweep;
         this.points = points;
     }
@@ -39,13 +41,14 @@ public final class SweepReport {
     /**
      * The results of a sweep as one: a table of the points, and charts of each metric.
      *
-     * @param points results of the points, in order; fewer than the sweep has after an interruption, at least one
+     * @param points results of the points, by number; fewer than the sweep has after an interruption, at least one
      * @param manifest what is needed to run the sweep again
      */
-    public static RunResult of(Scenario scenario, Sweep sweep, List<RunResult> points, RunResult.Manifest manifest) {
+    public static RunResult of(
+            Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points, RunResult.Manifest manifest) {
         SweepReport report = new SweepReport(sweep, points);
         boolean complete = points.size() == sweep.points().size()
-                && points.stream().allMatch(point -> point.completion() == Completion.COMPLETE);
+                && points.values().stream().allMatch(point -> point.completion() == Completion.COMPLETE);
         List<String> metrics = report.metrics();
         return new RunResult(
                 scenario.name() + "-sweep",
@@ -58,7 +61,7 @@ public final class SweepReport {
                 List.of(),
                 List.of(report.table(metrics)),
                 complete
-                        ? new SweepCharts(sweep, points)
+                        ? new SweepCharts(sweep, List.copyOf(points.values()))
                                 .of(report.known(metrics).values())
                         : List.of(),
                 Stream.of(
@@ -71,18 +74,18 @@ public final class SweepReport {
     }
 
     /** The metrics that are shown, point by point, for programs to read. */
-    public static RunData data(Scenario scenario, Sweep sweep, List<RunResult> points) {
+    public static RunData data(Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points) {
         Set<String> shown = new HashSet<>(new SweepReport(sweep, points).metrics());
         List<Map<String, String>> settings = SettingColumns.ofPoints(sweep.points());
         List<Group> groups = new ArrayList<>();
-        for (int i = 0; i < points.size(); i++) {
+        for (int i : points.keySet()) {
             groups.add(new Group(
                     scenario.name(),
                     "",
                     Integer.toString(i),
                     settings.get(i),
-                    points.get(i).manifest().replicationTraces(),
-                    points.get(i).metrics().stream()
+                    at(points, i).manifest().replicationTraces(),
+                    at(points, i).metrics().stream()
                             .filter(metric -> shown.contains(metric.name()))
                             .toList()));
         }
@@ -91,8 +94,8 @@ public final class SweepReport {
 
     private List<String> warnings() {
         Map<String, RunResult> byName = new LinkedHashMap<>();
-        for (int i = 0; i < points.size(); i++) {
-            byName.put(sweep.points().get(i).name(), points.get(i));
+        for (int i : points.keySet()) {
+            byName.put(sweep.points().get(i).name(), at(points, i));
         }
         return Warnings.ofPoints(byName);
     }
@@ -108,10 +111,10 @@ public final class SweepReport {
 
     private boolean isIdle(int axis) {
         Map<String, RunResult> firsts = new LinkedHashMap<>();
-        for (int i = 0; i < points.size(); i++) {
+        for (int i : points.keySet()) {
             int[] others = sweep.positions(i);
             others[axis] = 0;
-            RunResult point = points.get(i);
+            RunResult point = at(points, i);
             RunResult first = firsts.computeIfAbsent(Arrays.toString(others), any -> point);
             if (!first.manifest().replicationTraces().equals(point.manifest().replicationTraces())
                     || !first.metrics().equals(point.metrics())) {
@@ -124,7 +127,7 @@ public final class SweepReport {
     /** The metrics shown: those asked for, or all that any point has. */
     private List<String> metrics() {
         return sweep.metrics().isEmpty()
-                ? points.stream()
+                ? points.values().stream()
                         .flatMap(point -> point.metrics().stream())
                         .map(Metric::name)
                         .distinct()
@@ -134,9 +137,9 @@ public final class SweepReport {
 
     private List<Verdict> verdicts() {
         List<Verdict> verdicts = new ArrayList<>();
-        for (int i = 0; i < points.size(); i++) {
+        for (int i : points.keySet()) {
             String name = sweep.points().get(i).name();
-            for (Verdict verdict : points.get(i).verdicts()) {
+            for (Verdict verdict : at(points, i).verdicts()) {
                 verdicts.add(new Verdict(
                         name + "/" + verdict.id(),
                         verdict.kind(),
@@ -151,7 +154,7 @@ public final class SweepReport {
     }
 
     private @Nullable Metric metric(int point, String name) {
-        return points.get(point).metrics().stream()
+        return at(points, point).metrics().stream()
                 .filter(metric -> metric.name().equals(name))
                 .findFirst()
                 .orElse(null);
@@ -163,7 +166,7 @@ public final class SweepReport {
         Map<String, Metric> known = known(metrics);
         metrics.forEach(name -> columns.add(label(name, known.get(name))));
         List<List<String>> rows = new ArrayList<>();
-        for (int i = 0; i < points.size(); i++) {
+        for (int i : points.keySet()) {
             List<String> row = new ArrayList<>();
             int[] positions = sweep.positions(i);
             for (int axis = 0; axis < positions.length; axis++) {
@@ -192,7 +195,7 @@ public final class SweepReport {
     private Map<String, Metric> known(List<String> names) {
         Map<String, Metric> known = new LinkedHashMap<>();
         for (String name : names) {
-            for (int i = 0; i < points.size(); i++) {
+            for (int i : points.keySet()) {
                 Metric metric = metric(i, name);
                 if (metric != null) {
                     known.putIfAbsent(name, metric);
@@ -200,5 +203,9 @@ public final class SweepReport {
             }
         }
         return known;
+    }
+
+    private static RunResult at(Map<Integer, RunResult> points, int number) {
+        return Objects.requireNonNull(points.get(number));
     }
 }

@@ -11,6 +11,7 @@ import io.omerta.sim.record.RunResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,9 +138,7 @@ class IdleStudySettingsTest {
                 "sweep={axes: [{key: kernel.queue, values: [heap, wheel]}, {key: workload.fanout, values: [2, 3]},"
                         + " {key: workload.messages, values: [2]}]}");
         Sweep sweep = Objects.requireNonNull(scenario.sweep());
-        List<RunResult> points = sweep.points().stream()
-                .map(point -> Runs.run(point.scenario()).result())
-                .toList();
+        SortedMap<Integer, RunResult> points = Runs.points(sweep);
         RunResult.Manifest manifest = points.get(0).manifest();
 
         assertEquals(
@@ -147,6 +146,6 @@ class IdleStudySettingsTest {
                 SweepReport.of(scenario, sweep, points, manifest).warnings());
         assertEquals(
                 List.of(),
-                SweepReport.of(scenario, sweep, points.subList(0, 3), manifest).warnings());
+                SweepReport.of(scenario, sweep, points.headMap(3), manifest).warnings());
     }
 }

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Small scenarios and what it takes to run them. */
@@ -67,6 +70,15 @@ public final class Runs {
 
     public static RunOutcome run(Scenario scenario) {
         return run(scenario, new CancellationToken(), variant -> ScenarioReplication.UNWATCHED);
+    }
+
+    /** The results of all points, by number. */
+    static SortedMap<Integer, RunResult> points(Sweep sweep) {
+        SortedMap<Integer, RunResult> points = new TreeMap<>();
+        sweep.points()
+                .forEach(
+                        point -> points.put(points.size(), run(point.scenario()).result()));
+        return points;
     }
 
     static RunOutcome run(Scenario scenario, CancellationToken cancellation, RunContext.TraceSinks traces) {

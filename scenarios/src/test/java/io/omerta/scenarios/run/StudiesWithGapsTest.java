@@ -20,6 +20,7 @@ import io.omerta.sim.replication.CancellationToken;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -62,9 +63,7 @@ class StudiesWithGapsTest {
                 "duration=1 h",
                 "sweep={axes: [{key: workload, values: [{type: gossip, messages: 1}, {type: mempool}]}]}");
         Sweep sweep = Objects.requireNonNull(scenario.sweep());
-        List<RunResult> points = sweep.points().stream()
-                .map(point -> Runs.run(point.scenario()).result())
-                .toList();
+        SortedMap<Integer, RunResult> points = Runs.points(sweep);
 
         List<String> columns = SweepReport.of(
                         scenario, sweep, points, points.get(0).manifest())
@@ -73,6 +72,24 @@ class StudiesWithGapsTest {
                 .columns();
 
         assertTrue(columns.containsAll(List.of("gossip.coverage", "mempool.mined")), columns::toString);
+    }
+
+    @Test
+    void anInterruptedSweepShowsEachPointWithItsOwnSettings() {
+        Scenario scenario = Runs.scenario(Runs.GOSSIP, "sweep={axes: [{key: workload.fanout, values: [2, 3, 4]}]}");
+        Sweep sweep = Objects.requireNonNull(scenario.sweep());
+        SortedMap<Integer, RunResult> points = Runs.points(sweep);
+        RunResult.Manifest manifest = points.get(0).manifest();
+        List<List<String>> all = SweepReport.of(scenario, sweep, points, manifest)
+                .tables()
+                .get(0)
+                .rows();
+
+        points.remove(1);
+        RunResult result = SweepReport.of(scenario, sweep, points, manifest);
+
+        assertEquals(RunResult.Completion.INTERRUPTED, result.completion());
+        assertEquals(List.of(all.get(0), all.get(2)), result.tables().get(0).rows());
     }
 
     @Test
