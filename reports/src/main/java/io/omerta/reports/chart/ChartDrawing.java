@@ -118,16 +118,22 @@ public final class ChartDrawing {
 
     /** A PNG image with two pixels for each unit of the SVG: 1600 pixels wide for a chart of the usual size. */
     public byte[] png() {
+        BufferedImage image;
+        synchronized (LIBRARIES) {
+            image = image();
+        }
+        return PngImage.of(image);
+    }
+
+    private BufferedImage image() {
         BufferedImage image = new BufferedImage(width * PNG_SCALE, height * PNG_SCALE, BufferedImage.TYPE_INT_RGB);
         Graphics2D graphics = image.createGraphics();
         graphics.scale(PNG_SCALE, PNG_SCALE);
         graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
         graphics.setRenderingHint(RenderingHints.KEY_FRACTIONALMETRICS, RenderingHints.VALUE_FRACTIONALMETRICS_ON);
-        synchronized (LIBRARIES) {
-            draw(graphics, new ChartRenderingInfo(null));
-        }
+        draw(graphics, new ChartRenderingInfo(null));
         graphics.dispose();
-        return PngImage.of(image);
+        return image;
     }
 
     private void draw(Graphics2D graphics, ChartRenderingInfo drawn) {

@@ -5,6 +5,7 @@ import java.awt.image.DataBufferInt;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 
@@ -33,41 +34,50 @@ final class PngImage {
                         .putInt(image.getHeight())
                         .put(new byte[] {8, 2, 0, 0, 0}) // 8 bits, red green blue, nothing optional
                         .array());
-        chunk(bytes, "IDAT", compressed(rows(image)));
+        chunk(bytes, "IDAT", compressedRows(image));
         chunk(bytes, "IEND", new byte[0]);
         return bytes.toByteArray();
     }
 
-    /** Each row after a byte for its filter, which is none. */
-    private static byte[] rows(BufferedImage image) {
+    /** Each row after a byte for its filter, which is none. One at a time: a tall chart has tens of millions of bytes. */
+    private static byte[] compressedRows(BufferedImage image) {
         int[] pixels = ((DataBufferInt) image.getRaster().getDataBuffer()).getData();
         int width = image.getWidth();
-        byte[] rows = new byte[(BYTES_PER_PIXEL * width + 1) * image.getHeight()];
-        int place = 0;
-        for (int first = 0; first < pixels.length; first += width) {
-            place++;
-            for (int i = first; i < first + width; i++) {
-                rows[place++] = (byte) (pixels[i] >> 16);
-                rows[place++] = (byte) (pixels[i] >> 8);
-                rows[place++] = (byte) pixels[i];
-            }
-        }
-        return rows;
-    }
-
-    private static byte[] compressed(byte[] rows) {
+        byte[] row = new byte[1 + BYTES_PER_PIXEL * width];
+        byte[] part = new byte[1 << 14];
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 16);
         Deflater deflater = new Deflater(COMPRESSION);
         try {
-            deflater.setInput(rows);
+            for (int first = 0; first < pixels.length; first += width) {
+                follow(pixels, first, width, row);
+                deflater.setInput(row);
+                while (!deflater.needsInput()) {
+                    bytes.write(part, 0, deflater.deflate(part));
+                }
+            }
             deflater.finish();
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 16);
-            byte[] part = new byte[1 << 14];
             while (!deflater.finished()) {
                 bytes.write(part, 0, deflater.deflate(part));
             }
             return bytes.toByteArray();
         } finally {
             deflater.end();
+        }
+    }
+
+    /** Makes the bytes of the row above those of the row that begins at {@code first}; most stay as they are. */
+    private static void follow(int[] pixels, int first, int width, byte[] row) {
+        for (int x = 0; x < width; x++) {
+            int pixel = pixels[first + x];
+            if (first == 0 || pixel != pixels[first + x - width]) {
+                int place = 1 + BYTES_PER_PIXEL * x;
+                row[place] = (byte) (pixel >> 16);
+                row[place + 1] = (byte) (pixel >> 8);
+                row[place + 2] = (byte) pixel;
+            } else {
+                int same = Arrays.mismatch(pixels, first + x, first + width, pixels, first + x - width, first);
+                x = same < 0 ? width : x + same - 1;
+            }
         }
     }
 

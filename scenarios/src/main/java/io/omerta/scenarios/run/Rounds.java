@@ -47,7 +47,7 @@ final class Rounds {
     private static final class Aside extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Aside(RuntimeException cause) {
+        Aside(Throwable cause) {
             super(cause);
         }
     }
@@ -162,7 +162,7 @@ final class Rounds {
     private static void aside(Runnable work) {
         try {
             work.run();
-        } catch (RuntimeException failure) {
+        } catch (RuntimeException | Error failure) {
             throw new Aside(failure);
         }
     }
@@ -179,6 +179,9 @@ final class Rounds {
 
     private static RuntimeException told(Share share, ReplicationFailure failure) {
         Throwable thrown = Objects.requireNonNull(failure.getCause());
+        if (thrown instanceof Aside && thrown.getCause() instanceof Error own) {
+            throw own;
+        }
         return thrown instanceof Aside && thrown.getCause() instanceof RuntimeException own
                 ? own
                 : share.variant().failure(share.replication(failure.index()), thrown);
