@@ -11,13 +11,23 @@ import io.omerta.sim.schema.text.Source;
 import io.omerta.sim.schema.text.Span;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads network presets: shipped ones by name, a user's own from a file. */
 public final class PresetLoader {
     static final NamedFile<NetworkPreset> PRESETS = new NamedFile<>(
             "preset", "presets", List.of("omerta", "simblock-2015", "simblock-2019"), PresetSchema.ROOT);
+
+    private record Shipped(String text, NetworkPreset preset) {}
+
+    /**
+     * By name and version of the scenario's language. Reading one takes as long as all else of a scenario, which is read for every
+     * point of a sweep and every replication of a swarm.
+     */
+    private static final Map<String, Shipped> SHIPPED = new ConcurrentSkipListMap<>();
 
     private PresetLoader() {}
 
@@ -43,6 +53,19 @@ public final class PresetLoader {
 
     /** Reads a preset for a scenario that names it; null after problems. */
     static @Nullable NetworkPreset load(String nameOrPath, Span span, Reading reading) {
-        return PRESETS.load(nameOrPath, span, reading);
+        if (!PRESETS.shipped().contains(nameOrPath) || reading.extensions() != Extensions.shipped()) {
+            return PRESETS.load(nameOrPath, span, reading);
+        }
+        String key = nameOrPath + " " + reading.version();
+        Shipped known = SHIPPED.get(key);
+        if (known != null) {
+            reading.files().used(PRESETS.inputName(nameOrPath), known.text());
+            return known.preset();
+        }
+        NetworkPreset preset = PRESETS.load(nameOrPath, span, reading);
+        if (preset != null) {
+            SHIPPED.put(key, new Shipped(reading.files().shipped(PRESETS.folder(), nameOrPath), preset));
+        }
+        return preset;
     }
 }

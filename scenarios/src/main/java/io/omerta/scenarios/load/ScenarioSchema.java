@@ -193,8 +193,10 @@ final class ScenarioSchema {
             "a whole scenario",
             "The variant of another scenario that this one is, with its changes made: expectations, figures and controls of"
                     + " other variants are left out. A run with --variant writes it into its scenario.resolved.yaml.");
+    static final String SWEEP_KEY = "sweep";
+
     private static final Key<SweepSchema.Draft> SWEEP = Key.optional(
-            "sweep",
+            SWEEP_KEY,
             SweepSchema.DRAFT,
             "no sweep",
             "The settings at which \"omerta sweep\" runs the scenario, all with the same seeds.");

@@ -3,7 +3,10 @@ package io.omerta.scenarios.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Scenario.InputFile;
 import io.omerta.sim.network.region.AccessType;
 import io.omerta.sim.network.region.DelayLaw;
 import io.omerta.sim.network.region.NetworkPreset;
@@ -43,6 +46,22 @@ class PresetLoaderTest {
         assertEquals(1, preset.regions().stream().mapToDouble(Region::share).sum(), 1e-12);
         assertEquals(
                 1, preset.accessTypes().stream().mapToDouble(AccessType::share).sum(), 1e-12);
+    }
+
+    @ParameterizedTest
+    @MethodSource("shipped")
+    void oneThatWasReadBeforeIsAnInputOfEveryScenarioThatNamesIt(String name) {
+        String text = "schema_version: 1\nnetwork: {preset: " + name + ", nodes: 20}\nworkload: {type: gossip}";
+        InputFile preset = new InputFile(
+                "preset:" + name,
+                TextFile.resource(Scenario.class, "/io/omerta/scenarios/presets/" + name + ".yaml")
+                        .sha256());
+
+        for (int time = 0; time < 2; time++) {
+            List<InputFile> inputs = ScenarioLoader.loadText("a.yaml", text, Path.of(""), List.of())
+                    .inputs();
+            assertEquals(List.of(preset), inputs.subList(1, inputs.size()));
+        }
     }
 
     /** Over the upper triangle with the diagonal, so that the order of regions does not matter. */

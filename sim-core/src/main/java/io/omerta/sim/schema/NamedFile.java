@@ -24,6 +24,11 @@ public record NamedFile<T>(String noun, String folder, List<String> shipped, Sch
                 .refine((name, node, reading) -> load(name, node.span(), reading));
     }
 
+    /** What the inputs of a run call the shipped file of a name. */
+    public String inputName(String name) {
+        return noun.replace(' ', '-') + ":" + name;
+    }
+
     /** Reads the file for a scenario that names it at {@code span}; null after problems. */
     public @Nullable T load(String nameOrPath, Span span, Reading reading) {
         boolean isPath = nameOrPath.contains("/") || nameOrPath.endsWith(".yaml") || nameOrPath.endsWith(".yml");
@@ -34,7 +39,7 @@ public record NamedFile<T>(String noun, String folder, List<String> shipped, Sch
                     NearestMatch.hint(nameOrPath, shipped) + ", or the path of a " + noun + " file");
             return null;
         }
-        String name = isPath ? nameOrPath : noun.replace(' ', '-') + ":" + nameOrPath;
+        String name = isPath ? nameOrPath : inputName(nameOrPath);
         String text = isPath
                 ? reading.files().read(name, new Wanted(noun, noun + " file", LONGEST_FILE, ""), span, reading)
                 : reading.files().shipped(folder, nameOrPath);

@@ -23,6 +23,7 @@ public record QuantitySchema(Dimension dimension, long min, long max, boolean fo
 
     private static final long LARGEST = 1_000_000_000_000_000L;
     private static final String NUMBER = "[0-9]{1,18}(\\.[0-9]{1,18})?([eE][-+]?[0-9]{1,2})?";
+    private static final Pattern WITHOUT_UNIT = Pattern.compile("[-+]?" + NUMBER);
     private static final Pattern QUANTITY = Pattern.compile("([-+]?" + NUMBER + ") ?([^0-9.\\s]\\S*)");
 
     /** A duration in nanoseconds, from the given one to a hundred years. */
@@ -70,7 +71,7 @@ public record QuantitySchema(Dimension dimension, long min, long max, boolean fo
         if (forever && text.equals("forever")) {
             return new Bound<>(Long.MAX_VALUE, new Resolved.Value(text));
         }
-        if (text.matches("[-+]?" + NUMBER)) {
+        if (WITHOUT_UNIT.matcher(text).matches()) {
             Dimension.Unit likely = dimension.units.get(Math.min(2, dimension.units.size() - 1));
             reading.problem(
                     node.span(),
