@@ -11,6 +11,7 @@ import io.omerta.scenarios.load.AttackFolder.Entry;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.RunSeries.Totals;
 import io.omerta.scenarios.run.TraceHash;
 import io.omerta.scenarios.suite.AttackRecord;
 import io.omerta.scenarios.suite.AttackResult;
@@ -111,7 +112,7 @@ final class AttackSuiteRun {
             });
             return attacks.isEmpty()
                     ? RunOptions.nothing(series.terminal())
-                    : finish(suite, attacks, ended.seconds(), before, directory);
+                    : finish(suite, attacks, ended.totals(), before, directory);
         } finally {
             directory.discard();
         }
@@ -171,7 +172,7 @@ final class AttackSuiteRun {
     }
 
     private CliExit finish(
-            Suite suite, List<Attacked> attacks, double seconds, @Nullable AttackRecord before, RunDirectory directory)
+            Suite suite, List<Attacked> attacks, Totals totals, @Nullable AttackRecord before, RunDirectory directory)
             throws IOException {
         List<AttackResult> results = attacks.stream().map(Attacked::result).toList();
         BaselineComparison comparison = before == null
@@ -180,7 +181,7 @@ final class AttackSuiteRun {
         RunResult result = AttackSuite.of(
                 suite,
                 attacks,
-                seconds,
+                totals,
                 comparison,
                 directory.draft(),
                 series.arguments(),

@@ -13,6 +13,7 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.RunSeries.Totals;
 import io.omerta.scenarios.run.Warnings;
 import io.omerta.scenarios.suite.SuiteReport.Member;
 import io.omerta.sim.replication.CancellationToken;
@@ -39,11 +40,8 @@ record ScenarioSeries(
     /** A scenario and the file that it was read from. */
     record Item(Path file, Scenario scenario) {}
 
-    /**
-     * @param members those that gave a result, in order
-     * @param seconds that all took together
-     */
-    record Ended(List<Member> members, double seconds) {}
+    /** @param members those that gave a result, in order */
+    record Ended(List<Member> members, Totals totals) {}
 
     /**
      * Has to be asked of each before it is run.
@@ -102,7 +100,7 @@ record ScenarioSeries(
         }
         List<Member> members = new ArrayList<>();
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            double seconds = new SeriesInFolders(runOptions, studyOptions.known(), build, progress)
+            Totals totals = new SeriesInFolders(runOptions, studyOptions.known(), build, progress)
                     .run(
                             runs,
                             cancellation,
@@ -112,7 +110,7 @@ record ScenarioSeries(
                                 progress.close();
                                 ended.accept(place, member);
                             });
-            return new Ended(members, seconds);
+            return new Ended(members, totals);
         }
     }
 

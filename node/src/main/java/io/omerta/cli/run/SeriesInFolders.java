@@ -34,15 +34,14 @@ record SeriesInFolders(RunOptions options, KnownReplications known, BuildInfo bu
      *
      * @param left what is needed of an outcome when it has been written to a folder
      * @param ended told of each that has a result, in order, with its place in the list
-     * @return the seconds that it took
      */
-    <K> double run(
+    <K> RunSeries.Totals run(
             List<Item> items,
             CancellationToken cancellation,
             BiFunction<RunOutcome, Path, K> left,
             ObjIntConsumer<K> ended) {
         if (items.isEmpty()) {
-            return 0;
+            return RunSeries.Totals.NONE;
         }
         AtomicInteger first = new AtomicInteger();
         RunContext context = options.context(
@@ -54,8 +53,7 @@ record SeriesInFolders(RunOptions options, KnownReplications known, BuildInfo bu
                         variant -> ScenarioReplication.UNWATCHED)
                 .with(known);
         String program = ProgramIdentity.of(build);
-        long startedMillis = context.clock().millis();
-        RunSeries.run(
+        return RunSeries.run(
                 items.stream()
                         .map(item -> new RunSeries.Entry<K>(
                                 item.scenario(), item.command(), () -> keeper(item, program, left)))
@@ -65,7 +63,6 @@ record SeriesInFolders(RunOptions options, KnownReplications known, BuildInfo bu
                     first.set(Math.min(place + 1, items.size() - 1));
                     ended.accept(kept, place);
                 });
-        return (context.clock().millis() - startedMillis) / 1e3;
     }
 
     private <K> RunSeries.Keeper<K> keeper(Item item, String program, BiFunction<RunOutcome, Path, K> left) {

@@ -150,7 +150,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
             RunResult result = SuiteReport.of(
                     suite,
                     members,
-                    ended.seconds(),
+                    ended.totals(),
                     series.arguments(),
                     RunCommandLine.ofSuite(path.toString(), overrides()));
             ScenarioSeries.data(members).write(directory.draft());

@@ -18,6 +18,7 @@ import io.omerta.scenarios.run.KnownReplications;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.RunSeries.Totals;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.TraceHash;
 import io.omerta.scenarios.shard.FoundParts;
@@ -106,12 +107,12 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                 return explore(scenario, sweep, sweep.sensitivity(), directory, build, cancellation);
             }
             SortedMap<Integer, RunResult> points = new TreeMap<>();
-            double seconds = runPoints(sweep, build, cancellation, points);
+            Totals totals = runPoints(sweep, build, cancellation, points);
             if (points.isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
             RunResult result =
-                    SweepReport.of(scenario, sweep, points, manifest(scenario, List.copyOf(points.values()), seconds));
+                    SweepReport.of(scenario, sweep, points, manifest(scenario, List.copyOf(points.values()), totals));
             SweepReport.data(scenario, sweep, points).write(directory.draft());
             Path finished = directory.finish(result);
             return runOptions.finish(terminal, result, finished);
@@ -158,9 +159,9 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
      * Runs the points of which there is no earlier run by the same program.
      *
      * @param points takes the results of both kinds, by number
-     * @return the seconds that both kinds took
+     * @return with the seconds of both kinds
      */
-    private double runPoints(
+    private Totals runPoints(
             Sweep sweep, BuildInfo build, CancellationToken cancellation, SortedMap<Integer, RunResult> points)
             throws IOException {
         String program = ProgramIdentity.of(build);
@@ -168,11 +169,13 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
         List<SeriesInFolders.Item> missing = new ArrayList<>();
         double seconds = 0;
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            for (int number = 0; number < sweep.points().size() && !cancellation.isCancelled(); number++) {
+            for (int number = 0; number < sweep.points().size(); number++) {
                 Variant point = sweep.points().get(number);
                 String place = (number + 1) + "/" + sweep.points().size() + " " + point.name();
                 progress.update(() -> place + ": looking for an earlier run");
-                Path earlier = RunDirectory.find(runOptions.out(), point.scenario(), program);
+                Path earlier = cancellation.isCancelled()
+                        ? null
+                        : RunDirectory.find(runOptions.out(), point.scenario(), program);
                 if (earlier == null) {
                     numbers.add(number);
                     missing.add(new SeriesInFolders.Item(place, point.scenario(), commandLine(point)));
@@ -186,13 +189,13 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                 progress.println(points.size() + " of " + sweep.points().size() + " points were not run again: "
                         + runOptions.out() + " holds their results by this program");
             }
-            return seconds
-                    + new SeriesInFolders(runOptions, studyOptions.known(), build, progress)
-                            .run(
-                                    missing,
-                                    cancellation,
-                                    (outcome, folder) -> outcome.result(),
-                                    (result, place) -> points.put(numbers.get(place), result));
+            Totals now = new SeriesInFolders(runOptions, studyOptions.known(), build, progress)
+                    .run(
+                            missing,
+                            cancellation,
+                            (outcome, folder) -> outcome.result(),
+                            (result, place) -> points.put(numbers.get(place), result));
+            return new Totals(seconds + now.seconds(), now.leftOut());
         }
     }
 
@@ -204,9 +207,9 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
         return new RunCommandLine(whole.arguments(), whole.file(), whole.variant(), overrides);
     }
 
-    private RunResult.Manifest manifest(Scenario scenario, List<RunResult> points, double seconds) {
+    private RunResult.Manifest manifest(Scenario scenario, List<RunResult> points, Totals totals) {
         RunResult.Manifest first = points.get(0).manifest();
-        int replications = 0;
+        int replications = totals.leftOut();
         List<RunResult.ReplicationTrace> traces = new ArrayList<>();
         for (RunResult point : points) {
             replications += point.manifest().replications();
@@ -218,7 +221,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                 first.javaVersion(),
                 first.operatingSystem(),
                 first.startedAt(),
-                seconds,
+                totals.seconds(),
                 scenario.seed(),
                 replications,
                 arguments(),

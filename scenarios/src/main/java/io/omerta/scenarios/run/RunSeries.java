@@ -31,6 +31,17 @@ public final class RunSeries<K> {
         void close();
     }
 
+    /**
+     * What the outcomes do not tell of all together.
+     *
+     * @param seconds that they took, which is less than their sum
+     * @param leftOut replications asked for by the scenarios that an interruption has left without an outcome
+     */
+    public record Totals(double seconds, int leftOut) {
+        /** Of no scenarios. */
+        public static final Totals NONE = new Totals(0, 0);
+    }
+
     private final List<Member> members;
     private final RunContext context;
     private final ObjIntConsumer<K> ended;
@@ -51,8 +62,16 @@ public final class RunSeries<K> {
      * @param ended told of each that has a result, with its place in the list: in order, and on the calling thread
      * @throws FailedRun if a replication fails; of several, the first
      */
-    public static <K> void run(List<Entry<K>> entries, RunContext context, ObjIntConsumer<K> ended) {
-        new RunSeries<>(entries, context, ended).run();
+    public static <K> Totals run(List<Entry<K>> entries, RunContext context, ObjIntConsumer<K> ended) {
+        long startedMillis = context.clock().millis();
+        RunSeries<K> series = new RunSeries<>(entries, context, ended);
+        series.run();
+        return new Totals(
+                (context.clock().millis() - startedMillis) / 1e3,
+                series.members.stream()
+                        .filter(member -> member.kept == null)
+                        .mapToInt(member -> ScenarioRun.replications(member.entry.scenario()))
+                        .sum());
     }
 
     private void run() {

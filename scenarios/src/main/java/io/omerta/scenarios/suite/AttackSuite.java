@@ -4,6 +4,7 @@ import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.AttackTrial;
 import io.omerta.scenarios.run.CoverageTable;
+import io.omerta.scenarios.run.RunSeries.Totals;
 import io.omerta.scenarios.run.Warnings;
 import io.omerta.scenarios.suite.SuiteReport.Member;
 import io.omerta.sim.record.Chart;
@@ -37,7 +38,6 @@ public final class AttackSuite {
      * The results of a suite of attacks as one run: a verdict for each attack and variant, and one for each regression.
      *
      * @param attacks what was run, in order; at least one
-     * @param seconds that all took together
      * @param comparison with an earlier run, or with nothing
      * @param directory where the report is going to be, for links to those of the attacks
      * @param arguments the command line
@@ -46,7 +46,7 @@ public final class AttackSuite {
     public static RunResult of(
             Suite suite,
             List<Attacked> attacks,
-            double seconds,
+            Totals totals,
             BaselineComparison comparison,
             Path directory,
             List<String> arguments,
@@ -71,7 +71,7 @@ public final class AttackSuite {
                 suite.title(),
                 introduction(claims(members)),
                 complete ? Completion.COMPLETE : Completion.INTERRUPTED,
-                SuiteReport.manifest(suite, members, seconds, arguments, replayCommand),
+                SuiteReport.manifest(suite, members, totals, arguments, replayCommand),
                 suite.resolvedYaml(),
                 verdicts,
                 List.of(),

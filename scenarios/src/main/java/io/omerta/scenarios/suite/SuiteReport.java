@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.CoverageTable;
 import io.omerta.scenarios.run.FigureChecks;
 import io.omerta.scenarios.run.RunOutcome;
+import io.omerta.scenarios.run.RunSeries.Totals;
 import io.omerta.scenarios.run.TraceHash;
 import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.record.Highlights;
@@ -48,12 +49,11 @@ public final class SuiteReport {
      * The results of a suite as one: the verdicts of all, a table of the scenarios and one of all published figures.
      *
      * @param members what was run, in order; at least one
-     * @param seconds that all took together
      * @param arguments the command line
      * @param replayCommand command that runs the suite again
      */
     public static RunResult of(
-            Suite suite, List<Member> members, double seconds, List<String> arguments, String replayCommand) {
+            Suite suite, List<Member> members, Totals totals, List<String> arguments, String replayCommand) {
         boolean complete = members.size() == suite.files().size()
                 && members.stream().allMatch(member -> member.result().completion() == Completion.COMPLETE);
         List<Verdict> verdicts = new ArrayList<>();
@@ -83,7 +83,7 @@ public final class SuiteReport {
                 suite.title(),
                 suite.description(),
                 complete ? Completion.COMPLETE : Completion.INTERRUPTED,
-                manifest(suite, members, seconds, arguments, replayCommand),
+                manifest(suite, members, totals, arguments, replayCommand),
                 suite.resolvedYaml(),
                 verdicts,
                 List.of(),
@@ -180,12 +180,12 @@ public final class SuiteReport {
     }
 
     static RunResult.Manifest manifest(
-            Suite suite, List<Member> members, double seconds, List<String> arguments, String replayCommand) {
+            Suite suite, List<Member> members, Totals totals, List<String> arguments, String replayCommand) {
         RunResult.Manifest first = members.get(0).result().manifest();
         List<ReplicationTrace> traces = new ArrayList<>();
         Map<String, String> inputs = new TreeMap<>();
         inputs.put(suite.input().path(), suite.input().sha256());
-        int replications = 0;
+        int replications = totals.leftOut();
         for (Member member : members) {
             RunResult.Manifest own = member.result().manifest();
             traces.addAll(own.replicationTraces());
@@ -198,7 +198,7 @@ public final class SuiteReport {
                 first.javaVersion(),
                 first.operatingSystem(),
                 first.startedAt(),
-                seconds,
+                totals.seconds(),
                 first.seed(),
                 replications,
                 arguments,

@@ -85,9 +85,9 @@ class SideBySideTest {
                 "variants=[{name: " + name + ", set: {workload.messages: 2}}]");
     }
 
-    private void series(List<Scenario> scenarios, RunContext context, Consumer<String> keeping) {
+    private RunSeries.Totals series(List<Scenario> scenarios, RunContext context, Consumer<String> keeping) {
         Thread caller = Thread.currentThread();
-        RunSeries.run(
+        return RunSeries.run(
                 scenarios.stream()
                         .map(scenario -> new RunSeries.Entry<RunResult>(
                                 scenario, command(scenario.name()), () -> keeper(keeping)))
@@ -255,7 +255,7 @@ class SideBySideTest {
     void whatHasEndedBesideAScenarioThatNeverDoesIsReported() {
         CountDownLatch interrupted = new CountDownLatch(1);
 
-        series(
+        RunSeries.Totals totals = series(
                 three(),
                 context(2, (variant, replication) -> {
                     if (variant.equals("a")) {
@@ -269,6 +269,7 @@ class SideBySideTest {
                 });
 
         assertEquals(List.of("b"), endedNames());
+        assertEquals(2, totals.leftOut());
         assertEquals(Completion.COMPLETE, ended.get(0).completion());
         assertEquals(0, openKeepers.get());
     }
