@@ -42,6 +42,8 @@
           <execution>
             <id>test-fixtures</id>
             <goals><goal>test-jar</goal></goals>
+            <!-- Other modules ask for it even in the launcher's build, which compiles no tests. -->
+            <configuration><skip>false</skip></configuration>
           </execution>
         </executions>
       </plugin>

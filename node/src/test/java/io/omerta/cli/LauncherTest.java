@@ -144,7 +144,17 @@ class LauncherTest {
         Ended ended = await(start(home.resolve("omerta")));
 
         assertTrue(ended.err().startsWith("building omerta"), ended.err());
-        assertEquals(List.of("-q -B -Dquick -DskipTests package"), builds());
+        assertEquals(List.of("-q -B -Dquick -Dmaven.test.skip package"), builds());
+    }
+
+    @Test
+    void testsThatABuildLeavesOutAreCompiledAnewByMavensNextRun() throws Exception {
+        Path status = home.resolve("node/target/maven-status/maven-compiler-plugin/testCompile/default-testCompile");
+        Path sources = Files.writeString(Files.createDirectories(status).resolve("inputFiles.lst"), "ATest.java");
+
+        await(start(home.resolve("omerta")));
+
+        assertFalse(Files.exists(sources));
     }
 
     @Test
