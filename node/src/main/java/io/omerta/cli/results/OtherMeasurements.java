@@ -3,6 +3,7 @@ package io.omerta.cli.results;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.RunResult;
+import io.omerta.sim.record.RunResult.Completion;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +15,9 @@ final class OtherMeasurements {
 
     private OtherMeasurements() {}
 
-    /** Names the metrics of both runs that differ in a replication that both have; nothing if a result is not known. */
+    /** Names the metrics of both runs that differ in a replication that both have; nothing if that cannot be told. */
     static void print(Terminal terminal, @Nullable RunResult one, @Nullable RunResult two) {
-        if (one == null || two == null) {
+        if (one == null || two == null || !haveTheSamePlaces(one, two)) {
             return;
         }
         Map<String, Metric> theirs = new LinkedHashMap<>();
@@ -31,6 +32,12 @@ final class OtherMeasurements {
                             + String.join(", ", names.subList(0, Math.min(NAMED_MAX, names.size())))
                             + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more" : ""));
         }
+    }
+
+    /** Values stand in the order of the replications that have ended, and an interruption leaves gaps among those. */
+    private static boolean haveTheSamePlaces(RunResult one, RunResult two) {
+        return (one.completion() == Completion.COMPLETE && two.completion() == Completion.COMPLETE)
+                || one.manifest().replicationTraces().equals(two.manifest().replicationTraces());
     }
 
     private static boolean differs(Metric mine, @Nullable Metric theirs) {

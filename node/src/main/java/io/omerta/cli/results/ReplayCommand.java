@@ -13,6 +13,7 @@ import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
+import io.omerta.sim.record.RunResult;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -94,17 +95,19 @@ public final class ReplayCommand implements Callable<Integer> {
     private RunOutcome again(RecordedRun recorded) {
         List<ReplicationRecord> before = recorded.recorded().traces();
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            return ScenarioRun.run(
-                    recorded.scenario(),
-                    new RunContext(
-                            threads,
-                            new RunCommandLine(List.of(), recorded.recorded().scenarioFile(), "", List.of()),
-                            "",
-                            false,
-                            Clock.systemDefaultZone(),
-                            new ShownProgress(progress, text -> text, before.size()),
-                            new CancellationToken(),
-                            variant -> ScenarioReplication.UNWATCHED));
+            RunContext context = new RunContext(
+                    threads,
+                    new RunCommandLine(List.of(), recorded.recorded().scenarioFile(), "", List.of()),
+                    "",
+                    false,
+                    Clock.systemDefaultZone(),
+                    new ShownProgress(progress, text -> text, before.size()),
+                    new CancellationToken(),
+                    variant -> ScenarioReplication.UNWATCHED);
+            RunResult result = recorded.result();
+            return result != null && result.completion() == RunResult.Completion.INTERRUPTED
+                    ? ScenarioRun.runAgain(recorded.scenario(), context, before)
+                    : ScenarioRun.run(recorded.scenario(), context);
         }
     }
 }

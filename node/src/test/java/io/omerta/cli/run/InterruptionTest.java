@@ -64,6 +64,11 @@ class InterruptionTest {
         assertEquals(List.of("latest", "long"), entries(folder.resolve("out")));
         assertEquals(0, parts(directory).size());
         assertEquals(ended, replicationsWithEvents(directory.resolve("events.jsonl.gz")));
+
+        program("-Xmx512m", "replay", directory.toString());
+
+        assertEquals(0, process.waitFor());
+        assertTrue(text("stdout").startsWith("identical: " + ended + " replications, "), text("stdout"));
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Runs a scenario, all its variants and replications, and puts together what is reported. */
 public final class ScenarioRun {
@@ -37,6 +40,30 @@ public final class ScenarioRun {
         long startedMillis = context.clock().millis();
         ScenarioRun run = new ScenarioRun(scenario, context);
         Rounds.run(List.of(run), context, Rounds.Company.NOBODY);
+        return run.outcome(startedMillis);
+    }
+
+    /**
+     * Runs only those replications that an earlier run has ended: what it was interrupted for may never end.
+     *
+     * @throws FailedRun if a replication fails
+     */
+    public static RunOutcome runAgain(Scenario scenario, RunContext context, List<ReplicationRecord> ended) {
+        long startedMillis = context.clock().millis();
+        ScenarioRun run = new ScenarioRun(scenario, context);
+        Map<String, VariantRun> byName = new LinkedHashMap<>();
+        run.variants.forEach(variant -> byName.put(variant.name(), variant));
+        List<ReplicationBatch.Task> tasks = ended.stream()
+                .filter(record -> byName.containsKey(record.variant()))
+                .map(record -> new ReplicationBatch.Task(
+                        scenario.variant(record.variant()),
+                        record.variant(),
+                        record.trace().index(),
+                        List.of()))
+                .toList();
+        ReplicationBatch.run(tasks.size(), tasks::get, context, (number, found) -> Objects.requireNonNull(
+                        byName.get(tasks.get(number).variant()))
+                .take(found));
         return run.outcome(startedMillis);
     }
 

@@ -95,24 +95,27 @@ final class VariantRun {
     /** Runs the replication of a number, unless it has been run, here or elsewhere. */
     void run(ReplicationContext within, int index) throws Exception {
         if (!has(index)) {
-            ReplicationFindings own = find(within, index);
-            synchronized (this) {
-                findings.put(index, own);
+            FoundReplication known = context.known() == KnownReplications.NONE
+                    ? null
+                    : context.known().find(key(), index);
+            if (known == null) {
+                add(open().run(within, index, seed(index)));
+            } else {
+                within.executed(known.findings().trace().events());
+                take(known);
             }
         }
         count();
     }
 
-    private ReplicationFindings find(ReplicationContext within, int index) throws Exception {
-        FoundReplication known = context.known() == KnownReplications.NONE
-                ? null
-                : context.known().find(key(), index);
-        if (known == null) {
-            return open().run(within, index, seed(index));
-        }
-        known.decisions().forEach(line -> decisions.add(RecordedDecision.ofLine(line)));
-        within.executed(known.findings().trace().events());
-        return known.findings();
+    /** Takes what a replication has found that was run by others. */
+    void take(FoundReplication found) {
+        found.decisions().forEach(line -> decisions.add(RecordedDecision.ofLine(line)));
+        add(found.findings());
+    }
+
+    private synchronized void add(ReplicationFindings own) {
+        findings.put(own.trace().index(), own);
     }
 
     private synchronized boolean has(int index) {

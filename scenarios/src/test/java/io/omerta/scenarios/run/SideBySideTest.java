@@ -298,4 +298,17 @@ class SideBySideTest {
                 differences(Runs.run(Runs.scenario(Runs.GOSSIP_VARIANTS, compared, "replications=3"))),
                 differences(outcome));
     }
+
+    @Test
+    void onlyWhatHadEndedIsRunAgain() {
+        Scenario scenario = Runs.scenario(Runs.GOSSIP_VARIANTS);
+        List<ReplicationRecord> last = Runs.run(scenario).traces().subList(3, 4);
+        List<String> begun = new CopyOnWriteArrayList<>();
+
+        RunOutcome again = ScenarioRun.runAgain(
+                scenario, context(2, (variant, replication) -> begun.add(variant + " " + replication)), last);
+
+        assertEquals(List.of("fanout-4 1"), begun);
+        assertEquals(TraceHash.ofRun(last), again.result().manifest().traceSha256());
+    }
 }
