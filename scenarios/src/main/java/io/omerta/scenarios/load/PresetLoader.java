@@ -6,14 +6,13 @@ import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.NamedFile;
 import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.Reading;
+import io.omerta.sim.schema.Recent;
 import io.omerta.sim.schema.text.Problems;
 import io.omerta.sim.schema.text.Source;
 import io.omerta.sim.schema.text.Span;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads network presets: shipped ones by name, a user's own from a file. */
@@ -23,11 +22,8 @@ public final class PresetLoader {
 
     private record Shipped(String text, NetworkPreset preset) {}
 
-    /**
-     * By name and version of the scenario's language. Reading one takes as long as all else of a scenario, which is read for every
-     * point of a sweep and every replication of a swarm.
-     */
-    private static final Map<String, Shipped> SHIPPED = new ConcurrentSkipListMap<>();
+    /** By name and version of the scenario's language: reading one takes as long as all else of a scenario. */
+    private static final Recent<String, Shipped> SHIPPED = new Recent<>(16);
 
     private PresetLoader() {}
 
@@ -57,14 +53,14 @@ public final class PresetLoader {
             return PRESETS.load(nameOrPath, span, reading);
         }
         String key = nameOrPath + " " + reading.version();
-        Shipped known = SHIPPED.get(key);
+        Shipped known = SHIPPED.find(key);
         if (known != null) {
             reading.files().used(PRESETS.inputName(nameOrPath), known.text());
             return known.preset();
         }
         NetworkPreset preset = PRESETS.load(nameOrPath, span, reading);
         if (preset != null) {
-            SHIPPED.put(key, new Shipped(reading.files().shipped(PRESETS.folder(), nameOrPath), preset));
+            SHIPPED.keep(key, new Shipped(reading.files().shipped(PRESETS.folder(), nameOrPath), preset));
         }
         return preset;
     }

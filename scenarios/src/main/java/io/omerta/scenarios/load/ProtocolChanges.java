@@ -11,6 +11,7 @@ import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.Reading;
+import io.omerta.sim.schema.Recent;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
 import io.omerta.sim.schema.text.Span;
@@ -44,6 +45,8 @@ final class ProtocolChanges {
             ShippedTransactions.WITNESS_HEALTH);
 
     private static final int LONGEST_TEXT = 10_000;
+
+    private static final Recent<List<Change>, Changed> CHECKED = new Recent<>(8);
 
     private static final Key<ShippedTransactions> TRANSACTION = Key.required(
             "transaction",
@@ -85,6 +88,10 @@ final class ProtocolChanges {
     }
 
     private static @Nullable Changed changed(List<Change> changes, YamlNode node, Reading reading) {
+        Changed known = CHECKED.find(changes);
+        if (known != null) {
+            return known;
+        }
         ChangedTransactions changed = ChangedTransactions.NONE;
         int before = reading.problems().count();
         for (int i = 0; i < changes.size(); i++) {
@@ -115,7 +122,7 @@ final class ProtocolChanges {
             }
             models.add(model);
         }
-        return new Changed(changed, models);
+        return CHECKED.keep(List.copyOf(changes), new Changed(changed, List.copyOf(models)));
     }
 
     private static int version(ShippedTransactions transaction) {

@@ -7,7 +7,6 @@ import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.language.tree.TransactionId;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.transaction.ChangedTransactions;
-import io.omerta.protocol.wire.Value;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.EitherSchema.Form;
@@ -22,12 +21,12 @@ import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +50,14 @@ final class ProtocolParameters {
 
     private static List<ProtocolModel> models() {
         return ProtocolChanges.TRANSACTIONS.stream().map(ShippedModels::of).toList();
+    }
+
+    /** Without reading those of later versions. */
+    private static List<ProtocolModel> models(int version) {
+        return ProtocolChanges.TRANSACTIONS.stream()
+                .filter(transaction -> TransactionId.version(transaction.id()) <= version)
+                .map(ShippedModels::of)
+                .toList();
     }
 
     private static @Nullable Given duration(long nanos, YamlNode node, Reading reading) {
@@ -111,31 +118,24 @@ final class ProtocolParameters {
     /**
      * The transactions with those values.
      *
-     * @param version of the protocol; who takes part in the second knows the first as well
+     * @param version of the protocol, whose parameters are meant; who takes part in the second knows the first as well
      * @param changed the transactions, if the scenario changes them; null if they are as shipped
      * @param count how many of them nodes take part in, from 00 on
      */
     static SessionProtocol compile(
             int version, ProtocolChanges.@Nullable Changed changed, Map<String, Given> given, int count) {
-        if (changed == null && given.isEmpty()) {
-            List<TransactionSpec> plain = ProtocolChanges.TRANSACTIONS.stream()
-                    .filter(transaction -> TransactionId.version(transaction.id()) <= version)
-                    .map(ShippedModels::compiled)
-                    .toList();
-            return new SessionProtocol(plain, count, ChangedTransactions.NONE);
-        }
-        ProtocolChanges.Changed meant =
-                changed == null ? new ProtocolChanges.Changed(ChangedTransactions.NONE, models()) : changed;
-        List<TransactionSpec> all = compile(version, meant.models(), given);
+        List<ProtocolModel> models = changed != null ? changed.models() : models(version);
+        List<TransactionSpec> transactions = models.stream()
+                .filter(model -> version(model) <= version)
+                .map(model -> CompiledModels.of(model, version(model) == version ? own(model, given) : new TreeMap<>()))
+                .toList();
         Set<String> unused = new LinkedHashSet<>(given.keySet());
-        meant.models().stream().filter(model -> version(model) == version).forEach(model -> model.parameters()
+        models.stream().filter(model -> version(model) == version).forEach(model -> model.parameters()
                 .forEach(parameter -> unused.remove(parameter.name())));
         return new SessionProtocol(
-                all.stream()
-                        .filter(transaction -> version(transaction.model()) <= version)
-                        .toList(),
+                transactions,
                 count,
-                meant.changes(),
+                changed == null ? ChangedTransactions.NONE : changed.changes(),
                 List.copyOf(unused));
     }
 
@@ -143,20 +143,15 @@ final class ProtocolParameters {
         return TransactionId.version(model.id());
     }
 
-    /** @param version whose parameters are meant: the same name may mean something else in the other */
-    private static List<TransactionSpec> compile(int version, List<ProtocolModel> models, Map<String, Given> given) {
-        List<TransactionSpec> transactions = new ArrayList<>();
-        for (ProtocolModel model : models) {
-            Map<String, String> own = new LinkedHashMap<>();
-            for (ParameterModel parameter : model.parameters()) {
-                Given value = version(model) == version ? given.get(parameter.name()) : null;
-                if (value != null) {
-                    own.put(parameter.name(), value.text());
-                }
+    /** Those of the values that a transaction has a parameter for. */
+    private static Map<String, String> own(ProtocolModel model, Map<String, Given> given) {
+        Map<String, String> own = new LinkedHashMap<>();
+        for (ParameterModel parameter : model.parameters()) {
+            Given value = given.get(parameter.name());
+            if (value != null) {
+                own.put(parameter.name(), value.text());
             }
-            Map<String, Value> values = ParameterText.read(model, own);
-            transactions.add(TransactionSpec.compile(model, values));
         }
-        return transactions;
+        return own;
     }
 }

@@ -1,7 +1,6 @@
 package io.omerta.scenarios.load;
 
 import io.omerta.protocol.language.model.ProtocolModel;
-import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import java.util.EnumMap;
 import java.util.Map;
@@ -9,16 +8,10 @@ import java.util.Map;
 /** The shipped transactions, each read once and only when a scenario needs it: reading them takes longer than a scenario. */
 final class ShippedModels {
     private static final Map<ShippedTransactions, ProtocolModel> MODELS = new EnumMap<>(ShippedTransactions.class);
-    private static final Map<ShippedTransactions, TransactionSpec> COMPILED = new EnumMap<>(ShippedTransactions.class);
 
     private ShippedModels() {}
 
     static synchronized ProtocolModel of(ShippedTransactions transaction) {
         return MODELS.computeIfAbsent(transaction, ShippedTransactions::model);
-    }
-
-    /** With the parameters of its file, which most scenarios keep. */
-    static synchronized TransactionSpec compiled(ShippedTransactions transaction) {
-        return COMPILED.computeIfAbsent(transaction, any -> TransactionSpec.compile(of(transaction)));
     }
 }

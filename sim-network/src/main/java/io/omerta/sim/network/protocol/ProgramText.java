@@ -11,6 +11,7 @@ import io.omerta.protocol.language.source.Source;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.sim.schema.NamedFiles;
 import io.omerta.sim.schema.Reading;
+import io.omerta.sim.schema.Recent;
 import io.omerta.sim.schema.text.Span;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +25,20 @@ final class ProgramText implements ImportSource {
     private static final NamedFiles.Wanted FILE =
             new NamedFiles.Wanted("protocol", "protocol file", Source.MAX_BYTES, "give the path of an .omt file");
 
+    private record Named(String path, String text, List<String> parameters) {}
+
+    /** An import, and the file that it has led to; both empty if to none. */
+    private record Import(List<String> asked, String path, String text) {}
+
+    private record Compiled(List<Import> imports, Program program) {}
+
+    private static final Recent<Named, Compiled> COMPILED = new Recent<>(16);
+
     private final String folder;
     private final Span span;
     private final Reading reading;
     private final List<String> texts = new ArrayList<>();
+    private final List<Import> imports = new ArrayList<>();
 
     private ProgramText(String folder, Span span, Reading reading) {
         this.folder = folder;
@@ -46,6 +57,19 @@ final class ProgramText implements ImportSource {
         Source source = text.source(path);
         if (source == null) {
             return null;
+        }
+        List<String> given = new ArrayList<>();
+        parameters.forEach((name, value) -> given.add(name + "=" + value));
+        Named named = new Named(path, source.text(), given);
+        Compiled known = COMPILED.find(named);
+        if (known != null) {
+            int problems = reading.problems().count();
+            if (new ProgramText(text.folder, span, reading).findsAgain(known.imports())) {
+                return known.program();
+            }
+            if (reading.problems().count() > problems) {
+                return null;
+            }
         }
         CheckedProtocol checked = Checker.check(source, text);
         ProtocolModel model = checked.model();
@@ -72,9 +96,27 @@ final class ProgramText implements ImportSource {
                     "leave out \"composes\", or call the trigger with \"calls\"");
             return null;
         }
-        List<String> given = new ArrayList<>();
-        parameters.forEach((name, value) -> given.add(name + "=" + value));
-        return new Program(text.texts, given, TransactionSpec.compile(model, ParameterText.read(model, parameters)));
+        Program program =
+                new Program(text.texts, given, TransactionSpec.compile(model, ParameterText.read(model, parameters)));
+        return COMPILED.keep(named, new Compiled(List.copyOf(text.imports), program))
+                .program();
+    }
+
+    /** Whether imports lead to the same texts as before; reading them makes them inputs of this scenario, too. */
+    private boolean findsAgain(List<Import> before) {
+        for (Import each : before) {
+            if (!each.equals(found(each.asked(), search(each.asked())))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Import found(List<String> asked, Optional<Source> source) {
+        return new Import(
+                List.copyOf(asked),
+                source.map(Source::name).orElse(""),
+                source.map(Source::text).orElse(""));
     }
 
     private @Nullable Source source(String path) {
@@ -88,6 +130,12 @@ final class ProgramText implements ImportSource {
 
     @Override
     public Optional<Source> find(List<String> path) {
+        Optional<Source> source = search(path);
+        imports.add(found(path, source));
+        return source;
+    }
+
+    private Optional<Source> search(List<String> path) {
         String file = String.join("/", path) + EXTENSION;
         for (String in = folder; ; in = in.substring(0, in.lastIndexOf('/', in.length() - 2) + 1)) {
             if (reading.files().exists(in + file)) {

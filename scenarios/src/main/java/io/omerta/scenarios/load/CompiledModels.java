@@ -1,0 +1,38 @@
+package io.omerta.scenarios.load;
+
+import io.omerta.protocol.explore.ParameterText;
+import io.omerta.protocol.language.model.ProtocolModel;
+import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.sim.schema.Recent;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Compiled transactions that readings of scenarios share, and with them the classes that their busy parts have become. */
+final class CompiledModels {
+    /** Of the very same model: comparing two would take about as long as compiling one. */
+    private record Made(ProtocolModel model, Map<String, String> parameters) {
+        @Override
+        @SuppressWarnings("ReferenceEquality")
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Made that && model == that.model && parameters.equals(that.parameters);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * model.id().hashCode() + parameters.hashCode();
+        }
+    }
+
+    private static final Recent<Made, TransactionSpec> COMPILED = new Recent<>(64);
+
+    private CompiledModels() {}
+
+    /** @param parameters other values than those of the file, as {@link ParameterText} reads them; not changed afterwards */
+    static TransactionSpec of(ProtocolModel model, Map<String, String> parameters) {
+        Made made = new Made(model, parameters);
+        TransactionSpec known = COMPILED.find(made);
+        return known != null
+                ? known
+                : COMPILED.keep(made, TransactionSpec.compile(model, ParameterText.read(model, parameters)));
+    }
+}
