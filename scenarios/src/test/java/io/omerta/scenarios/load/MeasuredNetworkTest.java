@@ -1,6 +1,7 @@
 package io.omerta.scenarios.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -70,6 +71,20 @@ class MeasuredNetworkTest {
         assertEquals(
                 DELAYS,
                 load(table, "measured: round-trip").mesh().network().preset().meanDelayMillis());
+    }
+
+    @Test
+    void readingsOfOneTableShareItsRowsUnlessItMeansSomethingElse() throws IOException {
+        List<Double> row = firstRow("measured: one-way");
+
+        assertSame(row, firstRow("measured: one-way, upload: 1 Mbit/s"));
+        assertEquals(List.of(8.0, 8.0), row);
+        assertEquals(List.of(4.0, 4.0), firstRow("measured: round-trip"));
+        assertEquals(List.of(8000.0, 8000.0), firstRow("measured: one-way, unit: s"));
+    }
+
+    private List<Double> firstRow(String keys) throws IOException {
+        return load("a,b,8\n", keys).mesh().network().preset().meanDelayMillis().get(0);
     }
 
     @Test

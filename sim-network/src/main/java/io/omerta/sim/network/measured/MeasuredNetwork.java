@@ -13,6 +13,7 @@ import io.omerta.sim.schema.NamedFiles.Wanted;
 import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.QuantitySchema;
+import io.omerta.sim.schema.Recent;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
 import java.util.ArrayList;
@@ -37,6 +38,14 @@ public final class MeasuredNetwork {
         /** From one host to the other. */
         ONE_WAY
     }
+
+    /** @param scale makes milliseconds of one way of the numbers in the text */
+    private record Scaled(String text, double scale) {}
+
+    private record Matrix(List<String> hosts, List<List<Double>> millis) {}
+
+    /** Else each point of a sweep would hold a matrix of its own. */
+    private static final Recent<Scaled, Matrix> READ = new Recent<>(2);
 
     private static final Key<String> DELAYS = Key.required(
             "delays",
@@ -86,12 +95,17 @@ public final class MeasuredNetwork {
         if (text == null) {
             return null;
         }
-        DelayTable table;
-        try {
-            table = DelayTable.of(Table.of(text));
-        } catch (RuntimeException e) {
-            fields.problem(DELAYS, "delays " + path + ": " + e.getMessage(), "");
-            return null;
+        Scaled scaled = new Scaled(text, fields.get(UNIT) / (fields.get(WAY) == Way.ROUND_TRIP ? 2 : 1));
+        Matrix table = READ.find(scaled);
+        if (table == null) {
+            DelayTable delays;
+            try {
+                delays = DelayTable.of(Table.of(text));
+            } catch (RuntimeException e) {
+                fields.problem(DELAYS, "delays " + path + ": " + e.getMessage(), "");
+                return null;
+            }
+            table = READ.keep(scaled, new Matrix(List.copyOf(delays.hosts()), rows(delays, scaled.scale())));
         }
         Map<String, HostTable.Host> hosts = fields.isGiven(HOSTS)
                 ? HostTable.read(fields.get(HOSTS), table.hosts(), fields.span(HOSTS), fields.reading())
@@ -99,7 +113,6 @@ public final class MeasuredNetwork {
         if (hosts == null) {
             return null;
         }
-        double scale = fields.get(UNIT) / (fields.get(WAY) == Way.ROUND_TRIP ? 2 : 1);
         int size = table.hosts().size();
         List<Region> regions = new ArrayList<>();
         List<AccessType> accessTypes = new ArrayList<>();
@@ -121,7 +134,7 @@ public final class MeasuredNetwork {
                 size + " measured hosts",
                 path,
                 regions,
-                rows(table, scale),
+                table.millis(),
                 new DelayLaw.Constant(),
                 Assignment.QUOTA,
                 accessTypes,
