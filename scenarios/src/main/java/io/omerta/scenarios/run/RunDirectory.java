@@ -51,6 +51,9 @@ public final class RunDirectory {
 
     private final boolean isLive;
 
+    /** From then on the name of the draft is free, and may be that of another run of the same. */
+    private boolean isPlaced;
+
     private RunDirectory(Path out, Path parent, String name, Path draft, @Nullable RunInputs inputs, boolean isLive) {
         this.isLive = isLive;
         this.out = out;
@@ -278,6 +281,7 @@ public final class RunDirectory {
             further.write();
             RunReport.write(repeatable(result), draft);
             takePlace(place);
+            isPlaced = true;
             written = place;
             pointLatest(place);
             return place;
@@ -316,7 +320,9 @@ public final class RunDirectory {
 
     /** Leaves nothing behind of a run that failed. */
     public void discard() {
-        discard(draft);
+        if (!isPlaced) {
+            discard(draft);
+        }
     }
 
     private static void discard(@Nullable Path draft) {

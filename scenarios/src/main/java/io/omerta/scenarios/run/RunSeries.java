@@ -34,7 +34,7 @@ public final class RunSeries<K> {
     /**
      * What the outcomes do not tell of all together.
      *
-     * @param seconds that they took, which is less than their sum
+     * @param seconds from the beginning of the first until the last was kept
      * @param leftOut replications asked for by the scenarios that an interruption has left without an outcome
      */
     public record Totals(double seconds, int leftOut) {

@@ -79,6 +79,18 @@ class RunDirectoryTest {
     }
 
     @Test
+    void aFinishedRunLeavesAloneWhoHasTakenTheNameOfItsDraft() {
+        RunDirectory first = RunDirectory.prepare(folder, SCENARIO, "");
+        finish(first);
+        RunDirectory second = RunDirectory.prepare(folder, SCENARIO, "");
+
+        first.discard();
+
+        assertEquals(first.draft(), second.draft());
+        assertTrue(Files.isDirectory(second.draft()));
+    }
+
+    @Test
     void onlyTheRunAndTheLinkRemain() throws IOException {
         Path finished = finish(RunDirectory.prepare(folder, SCENARIO, ""));
 
