@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,11 +49,12 @@ public final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         RecordedRun recorded = RecordedRun.open(run);
-        RunOutcome again = again(recorded);
+        RunResult result = recorded.result();
+        RunOutcome again = again(recorded, result);
         RunComparison.Divergence divergence = recorded.divergence(
                 new RunComparison.Side("replay", again.traces(), recorded.side().scenarios()), terminal);
         if (divergence == null) {
-            return agreement(recorded, again).code();
+            return agreement(recorded, result, again).code();
         }
         new DivergenceText(terminal).print(run.toString(), "replay", divergence);
         List<String> changes = recorded.changes(BuildInfo.ofProcess());
@@ -69,7 +71,7 @@ public final class ReplayCommand implements Callable<Integer> {
     }
 
     /** Says how far the runs agree, of which no replication differs: one that only one of them has was not compared. */
-    private CliExit agreement(RecordedRun recorded, RunOutcome again) {
+    private CliExit agreement(RecordedRun recorded, @Nullable RunResult result, RunOutcome again) {
         List<ReplicationRecord> before = recorded.recorded().traces();
         List<ReplicationRecord> common = RunComparison.common(before, again.traces());
         if (common.isEmpty()) {
@@ -88,11 +90,11 @@ public final class ReplayCommand implements Callable<Integer> {
                     .println("identical in " + common.size() + " replications; " + run + " has " + before.size()
                             + ", the replay has " + again.traces().size());
         }
-        OtherMeasurements.print(terminal, recorded.result(), again.result());
+        OtherMeasurements.print(terminal, result, again.result());
         return whole ? CliExit.HELD : CliExit.INCONCLUSIVE;
     }
 
-    private RunOutcome again(RecordedRun recorded) {
+    private RunOutcome again(RecordedRun recorded, @Nullable RunResult result) {
         List<ReplicationRecord> before = recorded.recorded().traces();
         try (ProgressLine progress = new ProgressLine(terminal)) {
             RunContext context = new RunContext(
@@ -104,7 +106,6 @@ public final class ReplayCommand implements Callable<Integer> {
                     new ShownProgress(progress, text -> text, before.size()),
                     new CancellationToken(),
                     variant -> ScenarioReplication.UNWATCHED);
-            RunResult result = recorded.result();
             return result != null && result.completion() == RunResult.Completion.INTERRUPTED
                     ? ScenarioRun.runAgain(recorded.scenario(), context, before)
                     : ScenarioRun.run(recorded.scenario(), context);

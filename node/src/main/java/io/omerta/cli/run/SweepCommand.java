@@ -101,13 +101,14 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
 
     private CliExit run(Scenario scenario, Sweep sweep, CancellationToken cancellation) throws IOException {
         BuildInfo build = BuildInfo.ofProcess();
-        RunDirectory directory = RunDirectory.prepareSweep(runOptions.out(), scenario, ProgramIdentity.of(build));
+        String program = ProgramIdentity.of(build);
+        RunDirectory directory = RunDirectory.prepareSweep(runOptions.out(), scenario, program);
         try {
             if (sweep.sensitivity() != null) {
                 return explore(scenario, sweep, sweep.sensitivity(), directory, build, cancellation);
             }
             SortedMap<Integer, RunResult> points = new TreeMap<>();
-            Totals totals = runPoints(sweep, build, cancellation, points);
+            Totals totals = runPoints(sweep, build, program, cancellation, points);
             if (points.isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
@@ -162,9 +163,12 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
      * @return with the seconds of both kinds
      */
     private Totals runPoints(
-            Sweep sweep, BuildInfo build, CancellationToken cancellation, SortedMap<Integer, RunResult> points)
+            Sweep sweep,
+            BuildInfo build,
+            String program,
+            CancellationToken cancellation,
+            SortedMap<Integer, RunResult> points)
             throws IOException {
-        String program = ProgramIdentity.of(build);
         List<Integer> numbers = new ArrayList<>();
         List<SeriesInFolders.Item> missing = new ArrayList<>();
         double seconds = 0;
