@@ -1,9 +1,10 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.protocol.explore.ParameterText;
 import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.sim.schema.Recent;
+import java.util.Collections;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,16 +24,18 @@ final class CompiledModels {
         }
     }
 
-    private static final Recent<Made, TransactionSpec> COMPILED = new Recent<>(64);
+    private static final Map<Made, TransactionSpec> COMPILED = Collections.synchronizedMap(new RecentlyUsed<>(64));
 
     private CompiledModels() {}
 
     /** @param parameters other values than those of the file, as {@link ParameterText} reads them; not changed afterwards */
     static TransactionSpec of(ProtocolModel model, Map<String, String> parameters) {
         Made made = new Made(model, parameters);
-        TransactionSpec known = COMPILED.find(made);
-        return known != null
-                ? known
-                : COMPILED.keep(made, TransactionSpec.compile(model, ParameterText.read(model, parameters)));
+        TransactionSpec compiled = COMPILED.get(made);
+        if (compiled == null) {
+            compiled = TransactionSpec.compile(model, ParameterText.read(model, parameters));
+            COMPILED.put(made, compiled);
+        }
+        return compiled;
     }
 }

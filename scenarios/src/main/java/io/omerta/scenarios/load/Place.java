@@ -6,6 +6,7 @@ import io.omerta.sim.schema.text.YamlNode.Mapping;
 import io.omerta.sim.schema.text.YamlNode.Sequence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,11 @@ record Place(List<Object> steps) {
                         && index < sequence.items().size()
                 ? sequence.items().get(index)
                 : null;
+    }
+
+    /** The tree without what stands there, if anything does. */
+    YamlNode removed(YamlNode root) {
+        return Objects.requireNonNull(changed(root, any -> null));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario.InputFile;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,14 +28,7 @@ final class Plugins {
     private static final int MOST_REMEMBERED = 16;
 
     /** By place and content, so that a hunt that loads a scenario thousands of times loads its classes once. */
-    private static final Map<List<InputFile>, Extensions> KNOWN = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<List<InputFile>, Extensions> eldest) {
-            return size() > MOST_REMEMBERED;
-        }
-    };
+    private static final Map<List<InputFile>, Extensions> KNOWN = new RecentlyUsed<>(MOST_REMEMBERED);
 
     /** @param placed its absolute path and its hash */
     private record Listed(YamlNode.Scalar name, PluginContent content, InputFile placed) {}

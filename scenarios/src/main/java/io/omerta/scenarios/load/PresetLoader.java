@@ -1,17 +1,19 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.network.region.NetworkPreset;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.NamedFile;
 import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.Reading;
-import io.omerta.sim.schema.Recent;
 import io.omerta.sim.schema.text.Problems;
 import io.omerta.sim.schema.text.Source;
 import io.omerta.sim.schema.text.Span;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,7 @@ public final class PresetLoader {
     private record Shipped(String text, NetworkPreset preset) {}
 
     /** By name and version of the scenario's language: reading one takes as long as all else of a scenario. */
-    private static final Recent<String, Shipped> SHIPPED = new Recent<>(16);
+    private static final Map<String, Shipped> SHIPPED = Collections.synchronizedMap(new RecentlyUsed<>(16));
 
     private PresetLoader() {}
 
@@ -53,14 +55,14 @@ public final class PresetLoader {
             return PRESETS.load(nameOrPath, span, reading);
         }
         String key = nameOrPath + " " + reading.version();
-        Shipped known = SHIPPED.find(key);
+        Shipped known = SHIPPED.get(key);
         if (known != null) {
             reading.files().used(PRESETS.inputName(nameOrPath), known.text());
             return known.preset();
         }
         NetworkPreset preset = PRESETS.load(nameOrPath, span, reading);
         if (preset != null) {
-            SHIPPED.keep(key, new Shipped(reading.files().shipped(PRESETS.folder(), nameOrPath), preset));
+            SHIPPED.put(key, new Shipped(reading.files().shipped(PRESETS.folder(), nameOrPath), preset));
         }
         return preset;
     }

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.protocol.language.check.CheckedProtocol;
 import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.language.source.Diagnostic;
@@ -11,13 +12,14 @@ import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.Reading;
-import io.omerta.sim.schema.Recent;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
 import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Declares other texts in the files of the shipped transactions, such as to do without one of their defences. */
@@ -46,7 +48,7 @@ final class ProtocolChanges {
 
     private static final int LONGEST_TEXT = 10_000;
 
-    private static final Recent<List<Change>, Changed> CHECKED = new Recent<>(8);
+    private static final Map<List<Change>, Changed> CHECKED = Collections.synchronizedMap(new RecentlyUsed<>(8));
 
     private static final Key<ShippedTransactions> TRANSACTION = Key.required(
             "transaction",
@@ -88,7 +90,7 @@ final class ProtocolChanges {
     }
 
     private static @Nullable Changed changed(List<Change> changes, YamlNode node, Reading reading) {
-        Changed known = CHECKED.find(changes);
+        Changed known = CHECKED.get(changes);
         if (known != null) {
             return known;
         }
@@ -122,7 +124,9 @@ final class ProtocolChanges {
             }
             models.add(model);
         }
-        return CHECKED.keep(List.copyOf(changes), new Changed(changed, List.copyOf(models)));
+        Changed checked = new Changed(changed, List.copyOf(models));
+        CHECKED.put(List.copyOf(changes), checked);
+        return checked;
     }
 
     private static int version(ShippedTransactions transaction) {

@@ -135,7 +135,7 @@ public final class ScenarioDraft {
 
     /** Without what stands at a place. */
     public ScenarioDraft without(String place) {
-        return new ScenarioDraft(folder, Objects.requireNonNull(Place.of(place).changed(root, any -> null)));
+        return new ScenarioDraft(folder, Place.of(place).removed(root));
     }
 
     /** Without some successive elements of a list. */

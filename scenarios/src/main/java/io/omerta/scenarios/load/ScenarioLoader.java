@@ -158,10 +158,7 @@ public final class ScenarioLoader {
         Sweep sweep = sweep(fields, tree);
         SwarmSchema.Draft swarm = ScenarioSchema.swarm(fields);
         if (swarm != null) {
-            points(
-                    swarm.alone(),
-                    Objects.requireNonNull(Place.of(ScenarioSchema.SWARM_KEY).changed(tree, any -> null)),
-                    drawn -> {});
+            points(swarm.alone(), Place.of(ScenarioSchema.SWARM_KEY).removed(tree), drawn -> {});
         }
         Refusal.ofAny(problems);
         return ScenarioSchema.assemble(
@@ -302,7 +299,9 @@ public final class ScenarioLoader {
         }
         shown.accept(changed);
         own.remove(draft.span()); // a point of a sweep stands nowhere of its own: its name has to tell which it is
-        SchemaNode.Bound<Fields> bound = found.count() == 0 ? readTree(withoutSweep(changed), found) : null;
+        YamlNode alone =
+                Place.of(ScenarioSchema.SWEEP_KEY).removed(changed); // else every point reads the values of all
+        SchemaNode.Bound<Fields> bound = found.count() == 0 ? readTree(alone, found) : null;
         if (bound != null) {
             refuseDrawn(all, bound.value(), found);
         }
@@ -316,7 +315,6 @@ public final class ScenarioLoader {
         Map<String, Resolved> resolved = new LinkedHashMap<>(((Resolved.Fields) bound.resolved()).fields());
         resolved.remove("variants");
         resolved.remove("compare");
-        resolved.remove(ScenarioSchema.SWEEP_KEY);
         return new Variant(
                 draft.name(),
                 changes,
@@ -328,11 +326,6 @@ public final class ScenarioLoader {
                         new Resolved.Fields(resolved).print(),
                         folder,
                         List.copyOf(inputs)));
-    }
-
-    /** Else every point would read the values of all. */
-    private static YamlNode withoutSweep(YamlNode tree) {
-        return Objects.requireNonNull(Place.of(ScenarioSchema.SWEEP_KEY).changed(tree, any -> null));
     }
 
     /** A problem that a variant causes in what it did not write is shown where the variant is. */

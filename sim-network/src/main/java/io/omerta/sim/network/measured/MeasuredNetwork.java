@@ -1,5 +1,6 @@
 package io.omerta.sim.network.measured;
 
+import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.sim.network.region.AccessType;
 import io.omerta.sim.network.region.DelayLaw;
 import io.omerta.sim.network.region.NetworkPreset;
@@ -13,7 +14,6 @@ import io.omerta.sim.schema.NamedFiles.Wanted;
 import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.QuantitySchema;
-import io.omerta.sim.schema.Recent;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ public final class MeasuredNetwork {
     private record Matrix(List<String> hosts, List<List<Double>> millis) {}
 
     /** Else each point of a sweep would hold a matrix of its own. */
-    private static final Recent<Scaled, Matrix> READ = new Recent<>(2);
+    private static final Map<Scaled, Matrix> READ = Collections.synchronizedMap(new RecentlyUsed<>(2));
 
     private static final Key<String> DELAYS = Key.required(
             "delays",
@@ -96,7 +96,7 @@ public final class MeasuredNetwork {
             return null;
         }
         Scaled scaled = new Scaled(text, fields.get(UNIT) / (fields.get(WAY) == Way.ROUND_TRIP ? 2 : 1));
-        Matrix table = READ.find(scaled);
+        Matrix table = READ.get(scaled);
         if (table == null) {
             DelayTable delays;
             try {
@@ -105,7 +105,8 @@ public final class MeasuredNetwork {
                 fields.problem(DELAYS, "delays " + path + ": " + e.getMessage(), "");
                 return null;
             }
-            table = READ.keep(scaled, new Matrix(List.copyOf(delays.hosts()), rows(delays, scaled.scale())));
+            table = new Matrix(List.copyOf(delays.hosts()), rows(delays, scaled.scale()));
+            READ.put(scaled, table);
         }
         Map<String, HostTable.Host> hosts = fields.isGiven(HOSTS)
                 ? HostTable.read(fields.get(HOSTS), table.hosts(), fields.span(HOSTS), fields.reading())

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.protocol;
 
+import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.protocol.explore.ParameterText;
 import io.omerta.protocol.language.check.CheckedProtocol;
 import io.omerta.protocol.language.check.Checker;
@@ -11,9 +12,9 @@ import io.omerta.protocol.language.source.Source;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.sim.schema.NamedFiles;
 import io.omerta.sim.schema.Reading;
-import io.omerta.sim.schema.Recent;
 import io.omerta.sim.schema.text.Span;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,7 @@ final class ProgramText implements ImportSource {
 
     private record Compiled(List<Import> imports, Program program) {}
 
-    private static final Recent<Named, Compiled> COMPILED = new Recent<>(16);
+    private static final Map<Named, Compiled> COMPILED = Collections.synchronizedMap(new RecentlyUsed<>(16));
 
     private final String folder;
     private final Span span;
@@ -61,7 +62,7 @@ final class ProgramText implements ImportSource {
         List<String> given = new ArrayList<>();
         parameters.forEach((name, value) -> given.add(name + "=" + value));
         Named named = new Named(path, source.text(), given);
-        Compiled known = COMPILED.find(named);
+        Compiled known = COMPILED.get(named);
         if (known != null) {
             int problems = reading.problems().count();
             if (new ProgramText(text.folder, span, reading).findsAgain(known.imports())) {
@@ -98,8 +99,8 @@ final class ProgramText implements ImportSource {
         }
         Program program =
                 new Program(text.texts, given, TransactionSpec.compile(model, ParameterText.read(model, parameters)));
-        return COMPILED.keep(named, new Compiled(List.copyOf(text.imports), program))
-                .program();
+        COMPILED.put(named, new Compiled(List.copyOf(text.imports), program));
+        return program;
     }
 
     /** Whether imports lead to the same texts as before; reading them makes them inputs of this scenario, too. */
