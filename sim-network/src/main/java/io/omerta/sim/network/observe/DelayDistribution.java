@@ -5,6 +5,7 @@ import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The distribution of delays, in a log-linear histogram: quantiles to within 1 %, count and mean exact. Adding two gives
@@ -16,23 +17,31 @@ public final class DelayDistribution {
     /** The sum of delays outgrows a long, so whole multiples of this are counted apart. No delay is longer. */
     private static final long CARRY_NANOS = EventKernel.MAX_TIME_NANOS + 1;
 
-    private final Histogram histogram;
+    /** So many delays are kept as they are: a histogram has thousands of buckets, which a short run leaves empty. */
+    private static final int FEW = 64;
+
+    private static final byte[] NO_HISTOGRAM = {};
+
+    private final long[] few = new long[FEW];
+    private int fewCount;
+
+    /** All delays; null while they are few. */
+    private @Nullable Histogram histogram;
+
     private long sumNanos;
     private long carries;
 
-    DelayDistribution() {
-        this(new Histogram(SIGNIFICANT_DIGITS));
-    }
-
-    private DelayDistribution(Histogram histogram) {
-        this.histogram = histogram;
-    }
+    DelayDistribution() {}
 
     /** A distribution for as long as a study lasts: thousands of replications are to fit in memory. */
-    record Packed(byte[] histogram, long sumNanos, long carries) implements Serializable {
+    record Packed(long[] few, byte[] histogram, long sumNanos, long carries) implements Serializable {
         DelayDistribution unpacked() {
-            DelayDistribution delays =
-                    new DelayDistribution(Histogram.decodeFromByteBuffer(ByteBuffer.wrap(histogram), 0));
+            DelayDistribution delays = new DelayDistribution();
+            Arrays.stream(few).forEach(delays::enter);
+            if (histogram.length > 0) {
+                delays.histogram = Histogram.decodeFromByteBuffer(ByteBuffer.wrap(histogram), 0);
+                delays.histogram.setAutoResize(true);
+            }
             delays.sumNanos = sumNanos;
             delays.carries = carries;
             return delays;
@@ -40,17 +49,49 @@ public final class DelayDistribution {
     }
 
     Packed packed() {
-        ByteBuffer bytes = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
-        return new Packed(Arrays.copyOf(bytes.array(), histogram.encodeIntoByteBuffer(bytes)), sumNanos, carries);
+        if (histogram == null) {
+            return new Packed(Arrays.copyOf(few, fewCount), NO_HISTOGRAM, sumNanos, carries);
+        }
+        Histogram all = all();
+        ByteBuffer bytes = ByteBuffer.allocate(all.getNeededByteBufferCapacity());
+        return new Packed(
+                new long[0], Arrays.copyOf(bytes.array(), all.encodeIntoByteBuffer(bytes)), sumNanos, carries);
     }
 
     void record(long delayNanos) {
-        histogram.recordValue(delayNanos);
+        enter(delayNanos);
         addToSum(delayNanos);
     }
 
+    private void enter(long delayNanos) {
+        if (histogram == null && fewCount < FEW) {
+            few[fewCount++] = delayNanos;
+        } else {
+            all().recordValue(delayNanos);
+        }
+    }
+
+    /** The histogram, which from now on holds all delays. */
+    private Histogram all() {
+        if (histogram == null) {
+            // Made as large as it is likely to get: each time it grows, it is copied.
+            long longest = Arrays.stream(few, 0, fewCount).max().orElse(0);
+            histogram = new Histogram(Math.max(2, longest), SIGNIFICANT_DIGITS);
+            histogram.setAutoResize(true);
+            for (int i = 0; i < fewCount; i++) {
+                histogram.recordValue(few[i]);
+            }
+            fewCount = 0;
+        }
+        return histogram;
+    }
+
     void add(DelayDistribution other) {
-        histogram.add(other.histogram);
+        if (other.histogram == null) {
+            Arrays.stream(other.few, 0, other.fewCount).forEach(this::enter);
+        } else {
+            all().add(other.histogram);
+        }
         addToSum(other.sumNanos);
         carries += other.carries;
     }
@@ -65,7 +106,7 @@ public final class DelayDistribution {
 
     /** Number of delays recorded. */
     public long count() {
-        return histogram.getTotalCount();
+        return histogram == null ? fewCount : histogram.getTotalCount();
     }
 
     /** Mean delay in nanoseconds; NaN if there is none. */
@@ -82,6 +123,6 @@ public final class DelayDistribution {
         if (!(p >= 0 && p <= 1)) {
             throw new IllegalArgumentException("a quantile is asked for a fraction in [0, 1], not " + p);
         }
-        return histogram.getValueAtPercentile(100 * p);
+        return all().getValueAtPercentile(100 * p);
     }
 }

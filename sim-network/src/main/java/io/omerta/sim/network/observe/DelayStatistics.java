@@ -20,6 +20,7 @@ public final class DelayStatistics implements NetworkObserver {
 
     private final List<String> regionKeys;
     private final int regions;
+    private final boolean byKind;
 
     private final NodePopulation population;
 
@@ -34,6 +35,12 @@ public final class DelayStatistics implements NetworkObserver {
     private int waitingWords;
 
     public DelayStatistics(NodePopulation population) {
+        this(population, true);
+    }
+
+    /** @param byKind false for one who never asks for a kind */
+    DelayStatistics(NodePopulation population, boolean byKind) {
+        this.byKind = byKind;
         List<String> keys =
                 population.preset().regions().stream().map(Region::key).toList();
         this.population = population;
@@ -72,7 +79,9 @@ public final class DelayStatistics implements NetworkObserver {
         }
         for (int at = 0; at < waitingWords; at += 3) {
             ofPair((int) waiting[at]).record(waiting[at + 2]);
-            ofKnownKind((int) waiting[at + 1]).record(waiting[at + 2]);
+            if (byKind) {
+                ofKnownKind((int) waiting[at + 1]).record(waiting[at + 2]);
+            }
         }
         waitingWords = 0;
     }

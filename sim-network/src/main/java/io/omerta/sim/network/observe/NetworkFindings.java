@@ -46,7 +46,7 @@ public final class NetworkFindings {
 
     public NetworkFindings(Network network) {
         this.network = network;
-        this.delays = new DelayStatistics(network.population());
+        this.delays = new DelayStatistics(network.population(), false);
         this.up = new NodesUp(network);
     }
 

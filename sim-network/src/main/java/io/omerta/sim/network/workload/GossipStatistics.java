@@ -53,7 +53,9 @@ final class GossipStatistics {
             return 0; // the iteration would creep towards it
         }
         double s = 1;
-        for (int i = 0; i < 10_000; i++) {
+        double before = 0;
+        for (int i = 0; i < 10_000 && s != before; i++) {
+            before = s;
             s = 1 - StrictMath.exp(-fanout * s);
         }
         return s;

@@ -15,9 +15,14 @@ import io.omerta.sim.network.region.NetworkPreset;
 import io.omerta.sim.network.region.NodePlacement;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.region.Region;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.SplittableRandom;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the statistics of delays know. */
 final class DelayStatisticsTest {
@@ -100,6 +105,25 @@ final class DelayStatisticsTest {
         assertEquals(whole.ofKind(0).count(), sum.ofKind(0).count());
         for (double p = 0; p <= 1; p += 0.125) {
             assertEquals(whole.all().quantileNanos(p), sum.all().quantileNanos(p));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 63, 64, 65, 500})
+    void fewOrManyDelaysPoolToWhatOneHistogramHasOfThem(int count) {
+        Histogram expected = new Histogram(2);
+        DelayDistribution pooled = new DelayDistribution();
+        SplittableRandom random = new SplittableRandom(count);
+        for (int replication = 1; replication <= 3; replication++) {
+            long[] delays = random.longs(count, 0, 1L << 12 * replication).toArray();
+            Arrays.stream(delays).forEach(expected::recordValue);
+
+            pooled.add(Objects.requireNonNull(of(delays).packed()[1]).unpacked());
+
+            assertEquals(expected.getTotalCount(), pooled.count());
+        }
+        for (int percent = 0; percent <= 100; percent += 25) {
+            assertEquals(expected.getValueAtPercentile(percent), pooled.quantileNanos(percent / 100.0));
         }
     }
 
