@@ -15,6 +15,7 @@ import io.omerta.reports.text.FileNames;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +39,17 @@ public final class RunReport {
      * @throws IOException if a file cannot be written
      */
     public static void write(RunResult result, Path directory) throws IOException {
-        // First what is most dear: from it all the rest can be made again.
+        writeResult(result, directory);
+        writeFromResult(result, directory);
+    }
+
+    /** The first step of {@link #write}: what is most dear, since all the rest can be made from it again. */
+    public static void writeResult(RunResult result, Path directory) throws IOException {
         write(directory, ResultFile.NAME, ResultFile.text(result));
+    }
+
+    /** The rest of {@link #write}. */
+    public static void writeFromResult(RunResult result, Path directory) throws IOException {
         write(directory, "scenario.resolved.yaml", result.resolvedScenario());
         write(directory, "trace.sha256", result.manifest().traceSha256() + "\n");
         write(directory, "manifest.json", ManifestJson.text(result));
@@ -81,13 +91,24 @@ public final class RunReport {
             String svg = drawing.svg("chart-" + names.get(i));
             figures.add(new ReportPage.Figure(svg, ChartData.json(chart, context)));
             write(charts, names.get(i) + ".svg", XML_DECLARATION + svg + "\n");
-            Files.write(charts.resolve(names.get(i) + ".png"), drawing.png());
+            write(charts.resolve(names.get(i) + ".png"), drawing.png());
         }
         return figures;
     }
 
     private static void write(Path directory, String name, String text) throws IOException {
         // Not Files.writeString, which refuses half a surrogate pair: a report must not fail on a strange title.
-        Files.write(directory.resolve(name), text.getBytes(StandardCharsets.UTF_8));
+        write(directory.resolve(name), text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** A file that is cut off would pass for a whole one. */
+    private static void write(Path file, byte[] content) throws IOException {
+        OutputStream stream = Files.newOutputStream(file);
+        try (stream) {
+            stream.write(content);
+        } catch (IOException cutOff) {
+            Files.deleteIfExists(file);
+            throw cutOff;
+        }
     }
 }

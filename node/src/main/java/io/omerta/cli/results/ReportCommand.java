@@ -41,7 +41,7 @@ public final class ReportCommand implements Callable<Integer> {
         }
         try {
             RunResult result = RunReport.read(run);
-            RunReport.write(result, run);
+            RunReport.writeFromResult(result, run);
             new RunSummary(terminal).print(result, run, json);
             return CliExit.HELD.code();
         } catch (IllegalArgumentException e) {

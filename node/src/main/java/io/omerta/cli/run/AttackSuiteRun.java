@@ -6,6 +6,7 @@ import io.omerta.cli.run.ScenarioSeries.Item;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.reports.text.NumberText;
+import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.load.AttackFolder;
 import io.omerta.scenarios.load.AttackFolder.Entry;
 import io.omerta.scenarios.model.Suite;
@@ -186,11 +187,13 @@ final class AttackSuiteRun {
                 directory.draft(),
                 series.arguments(),
                 RunCommandLine.ofAttacks(folder.toString(), only, series.overrides()));
-        Files.write(
-                directory.draft().resolve(AttackRecord.NAME),
-                new AttackRecord(result.manifest().commit(), results).text().getBytes(StandardCharsets.UTF_8));
-        ScenarioSeries.data(attacks.stream().map(Attacked::member).toList()).write(directory.draft());
-        Path finished = directory.finish(result);
+        byte[] record =
+                new AttackRecord(result.manifest().commit(), results).text().getBytes(StandardCharsets.UTF_8);
+        List<RunFiles> files = new ArrayList<>();
+        files.add(new RunFiles(AttackRecord.NAME, draft -> Files.write(draft.resolve(AttackRecord.NAME), record)));
+        files.addAll(ScenarioSeries.data(attacks.stream().map(Attacked::member).toList())
+                .files());
+        Path finished = directory.finish(result, files);
         if (series.runOptions().json()) {
             return series.runOptions().finish(series.terminal(), result, finished);
         }

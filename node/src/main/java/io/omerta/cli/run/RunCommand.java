@@ -10,6 +10,7 @@ import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.view.RunView;
 import io.omerta.cli.view.Showing;
+import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.EarlyRefusal;
 import io.omerta.scenarios.run.EventExport;
@@ -117,10 +118,15 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
             Path finished;
             try (ResultWriting writing =
                     new ResultWriting(terminal.err()::println, outcome.traces().size())) {
-                if (export != null) {
-                    export.join(outcome.traces(), studyOptions.known());
-                }
-                finished = directory.finish(outcome, scenarioOptions.file().toString());
+                finished = directory.finish(
+                        outcome,
+                        scenarioOptions.file().toString(),
+                        runOptions.threads(),
+                        export == null
+                                ? List.of()
+                                : List.of(new RunFiles(
+                                        EventExport.NAME,
+                                        folder -> export.join(outcome.traces(), studyOptions.known()))));
             }
             CliExit exit = runOptions.finish(terminal, outcome.result(), finished);
             if (view) {

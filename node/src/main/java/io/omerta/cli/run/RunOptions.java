@@ -49,6 +49,10 @@ final class RunOptions {
         return threads;
     }
 
+    int threads() {
+        return threads > 0 ? threads : Runtime.getRuntime().availableProcessors();
+    }
+
     /** The same options for another command. */
     List<String> arguments() {
         List<String> arguments = new ArrayList<>(List.of("--out", out.toString()));
@@ -75,7 +79,7 @@ final class RunOptions {
             CancellationToken cancellation,
             RunContext.TraceSinks traces) {
         return new RunContext(
-                threads > 0 ? threads : Runtime.getRuntime().availableProcessors(),
+                threads(),
                 command,
                 build.commit(),
                 build.dirty(),

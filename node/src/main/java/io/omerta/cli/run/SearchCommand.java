@@ -9,6 +9,8 @@ import io.omerta.cli.process.ResultWriting;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.data.RunFiles;
+import io.omerta.scenarios.data.TriesCsv;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.EarlyRefusal;
@@ -241,8 +243,11 @@ public final class SearchCommand implements Callable<Integer> {
             RunOutcome outcome = runs.last(best, changes);
             RunOutcome whole = outcome.with(SearchReport.of(
                     outcome.result(), settings.search(), found, again, runs.warnings(outcome.result())));
-            tries.write(directory.draft(), found);
-            Path finished = directory.finish(whole, scenarioOptions.file().toString());
+            Path finished = directory.finish(
+                    whole,
+                    scenarioOptions.file().toString(),
+                    runOptions.threads(),
+                    List.of(new RunFiles(TriesCsv.NAME, folder -> tries.write(folder, found))));
             return runOptions.finish(terminal, whole.result(), finished);
         } finally {
             directory.discard();

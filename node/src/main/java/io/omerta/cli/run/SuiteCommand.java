@@ -153,8 +153,8 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
                     ended.totals(),
                     series.arguments(),
                     RunCommandLine.ofSuite(path.toString(), overrides()));
-            ScenarioSeries.data(members).write(directory.draft());
-            Path finished = directory.finish(result);
+            Path finished =
+                    directory.finish(result, ScenarioSeries.data(members).files());
             return runOptions.finish(terminal, result, finished);
         } finally {
             directory.discard();

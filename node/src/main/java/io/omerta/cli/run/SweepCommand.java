@@ -114,8 +114,8 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
             }
             RunResult result =
                     SweepReport.of(scenario, sweep, points, manifest(scenario, List.copyOf(points.values()), totals));
-            SweepReport.data(scenario, sweep, points).write(directory.draft());
-            Path finished = directory.finish(result);
+            Path finished = directory.finish(
+                    result, SweepReport.data(scenario, sweep, points).files());
             return runOptions.finish(terminal, result, finished);
         } finally {
             directory.discard();
@@ -146,8 +146,10 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                     : all(study(scenario, sweep), directory.lasting(".part"), context);
             run = DesignRun.of(scenario, sweep, sensitivity, found, startedMillis, context);
         }
-        run.data().write(directory.draft());
-        return runOptions.finish(terminal, run.result(), directory.finish(run.result()));
+        return runOptions.finish(
+                terminal,
+                run.result(),
+                directory.finish(run.result(), run.data().files()));
     }
 
     /** Runs what is missing of a design in one piece. */

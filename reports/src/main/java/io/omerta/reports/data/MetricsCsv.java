@@ -3,9 +3,10 @@ package io.omerta.reports.data;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,7 +63,7 @@ public final class MetricsCsv {
 
     /** The file of a result by itself, which does not know the settings of its variants. */
     public static String text(RunResult result) {
-        StringWriter text = new StringWriter();
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
         List<Group> groups = List.of(new Group(
                 result.scenario(), "", "", Map.of(), result.manifest().replicationTraces(), result.metrics()));
         try (CsvWriter csv = new CsvWriter(text, COLUMNS)) {
@@ -70,7 +71,7 @@ public final class MetricsCsv {
         } catch (IOException impossible) {
             throw new UncheckedIOException("text can always be written to", impossible);
         }
-        return text.toString();
+        return text.toString(StandardCharsets.UTF_8);
     }
 
     private static List<String> settings(List<Group> groups) {

@@ -2,8 +2,9 @@ package io.omerta.reports.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,9 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class CsvWriterTest {
     private static String written(String field) throws IOException {
-        StringWriter text = new StringWriter();
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
         new CsvWriter(text, List.of(field)).close();
-        return text.toString();
+        return text.toString(StandardCharsets.UTF_8);
     }
 
     @ParameterizedTest
@@ -30,13 +31,13 @@ final class CsvWriterTest {
 
     @Test
     void aRowIsWrittenTheSameWhateverStandsAboveIt() throws IOException {
-        StringWriter text = new StringWriter();
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
         try (CsvWriter csv = new CsvWriter(text, List.of("a", "b"))) {
             csv.row(List.of("=1", "x,y"));
             csv.row(List.of("=1", "a"));
             csv.row(List.of("x,y", "a"));
         }
-        assertEquals("a,b\r\n'=1,\"x,y\"\r\n'=1,a\r\n\"x,y\",a\r\n", text.toString());
+        assertEquals("a,b\r\n'=1,\"x,y\"\r\n'=1,a\r\n\"x,y\",a\r\n", text.toString(StandardCharsets.UTF_8));
     }
 
     @Test

@@ -1,12 +1,13 @@
 package io.omerta.scenarios.data;
 
+import io.omerta.reports.data.CsvInBlocks;
+import io.omerta.reports.data.CsvRows;
 import io.omerta.reports.data.CsvWriter;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,31 +22,33 @@ final class ReplicationTables {
 
     private ReplicationTables() {}
 
-    /** @param findings by variant, "" for a scenario without variants */
-    static void write(Path directory, String scenario, Map<String, List<ReplicationFindings>> findings)
+    /** A replication, with the fields that begin its rows. */
+    private record Source(List<String> origin, ReplicationFindings found) {}
+
+    /**
+     * @param findings by variant, "" for a scenario without variants
+     * @param threads that may share the work
+     */
+    static void write(Path directory, String scenario, Map<String, List<ReplicationFindings>> findings, int threads)
             throws IOException {
-        Map<String, CsvWriter> tables = new LinkedHashMap<>();
-        try (CsvWriter series = CsvWriter.create(directory.resolve("series" + ENDING), joined(ORIGIN, SERIES))) {
-            for (Map.Entry<String, List<ReplicationFindings>> variant : findings.entrySet()) {
-                for (ReplicationFindings found : variant.getValue()) {
-                    List<String> origin = origin(scenario, variant.getKey(), found.trace());
-                    found.panels().forEach(panel -> write(series, origin, panel));
-                    for (Records records : found.records()) {
-                        CsvWriter table = tables.get(records.name());
-                        if (table == null) {
-                            table = CsvWriter.create(
-                                    directory.resolve(records.name() + ENDING), joined(ORIGIN, records.columns()));
-                            tables.put(records.name(), table);
-                        }
-                        write(table, origin, records);
-                    }
+        List<Source> sources = new ArrayList<>();
+        findings.forEach((variant, all) ->
+                all.forEach(found -> sources.add(new Source(origin(scenario, variant, found.trace()), found))));
+        CsvInBlocks.write(
+                directory.resolve("series" + ENDING),
+                joined(ORIGIN, SERIES),
+                sources,
+                ReplicationTables::points,
+                threads);
+        Map<String, List<String>> tables = new LinkedHashMap<>();
+        sources.forEach(source ->
+                source.found().records().forEach(records -> tables.putIfAbsent(records.name(), records.columns())));
+        for (Map.Entry<String, List<String>> table : tables.entrySet()) {
+            try (CsvWriter file =
+                    CsvWriter.create(directory.resolve(table.getKey() + ENDING), joined(ORIGIN, table.getValue()))) {
+                for (Source source : sources) {
+                    write(file, table.getKey(), source);
                 }
-            }
-        } catch (UncheckedIOException unwritable) {
-            throw unwritable.getCause();
-        } finally {
-            for (CsvWriter table : tables.values()) {
-                table.close();
             }
         }
     }
@@ -54,15 +57,21 @@ final class ReplicationTables {
         return List.of(scenario, variant, Integer.toString(trace.index()), Long.toString(trace.seed()));
     }
 
-    private static void write(CsvWriter series, List<String> origin, Panel panel) {
-        panel.points((name, x, xUnit, y, yUnit) -> {
-            try {
-                series.row(joined(
-                        origin, List.of(panel.id(), name, CsvWriter.number(x), xUnit, CsvWriter.number(y), yUnit)));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+    private static void points(Source source, CsvRows rows) {
+        for (Panel panel : source.found().panels()) {
+            panel.points((name, x, xUnit, y, yUnit) -> {
+                source.origin().forEach(rows::text);
+                rows.text(panel.id()).text(name).number(x).text(xUnit).number(y).text(yUnit);
+            });
+        }
+    }
+
+    private static void write(CsvWriter table, String name, Source source) throws IOException {
+        for (Records records : source.found().records()) {
+            if (records.name().equals(name)) {
+                write(table, source.origin(), records);
             }
-        });
+        }
     }
 
     private static void write(CsvWriter table, List<String> origin, Records records) throws IOException {

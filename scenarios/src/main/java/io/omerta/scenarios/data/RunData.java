@@ -6,8 +6,6 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
 import io.omerta.sim.study.ReplicationFindings;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -83,13 +81,24 @@ public record RunData(List<Group> metrics, String scenario, Map<String, List<Rep
                 : findings.stream().map(ReplicationFindings::trace).toList();
     }
 
-    /** Writes the files that a run directory has of it. */
-    public void write(Path directory) throws IOException {
+    /** The files that a run directory has of it, written by one thread. */
+    public List<RunFiles> files() {
+        return files(1);
+    }
+
+    /** The files that a run directory has of it. */
+    public List<RunFiles> files(int threads) {
+        List<RunFiles> files = new ArrayList<>();
         if (!metrics.isEmpty()) {
-            MetricsCsv.write(directory.resolve(MetricsCsv.NAME), metrics);
+            files.add(new RunFiles(
+                    "the whole of " + MetricsCsv.NAME,
+                    folder -> MetricsCsv.write(folder.resolve(MetricsCsv.NAME), metrics)));
         }
         if (!findings.isEmpty()) {
-            ReplicationTables.write(directory, scenario, findings);
+            files.add(new RunFiles(
+                    "the tables of replications",
+                    folder -> ReplicationTables.write(folder, scenario, findings, threads)));
         }
+        return files;
     }
 }

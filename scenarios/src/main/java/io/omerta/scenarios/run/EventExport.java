@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.ZipException;
@@ -78,11 +77,13 @@ public final class EventExport implements RunContext.TraceSinks {
                     copy(before(variant, place.replication(), known), variant, joined);
                 } else {
                     Files.copy(part, joined);
+                    Files.delete(part); // or the disk would have to hold all events twice
                 }
             }
-        }
-        for (Map.Entry<Place, Path> part : parts.entrySet()) {
-            Files.delete(part.getValue());
+        } finally {
+            for (Path part : parts.values()) {
+                Files.deleteIfExists(part);
+            }
         }
     }
 

@@ -1,6 +1,6 @@
 package io.omerta.scenarios.run;
 
-import io.omerta.reports.RunReport;
+import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -223,32 +224,35 @@ public final class RunDirectory {
      *     then is kept
      */
     public Path finish(RunOutcome outcome, String scenarioFile) {
-        return finish(outcome.result(), () -> {
-            TraceFile.write(draft, scenarioFile, outcome.traces());
-            outcome.data().write(draft);
-            for (Map.Entry<String, List<RecordedDecision>> taken :
-                    outcome.decisions().entrySet()) {
-                String variant = taken.getKey().isEmpty() ? "" : "-" + taken.getKey();
-                if (!taken.getValue().isEmpty()) {
-                    Files.write(
-                            draft.resolve("decisions" + variant + ".jsonl"),
-                            taken.getValue().stream()
-                                    .map(RecordedDecision::toLine)
-                                    .toList());
-                }
+        return finish(outcome, scenarioFile, 1, List.of());
+    }
+
+    /**
+     * The same, with more to write.
+     *
+     * @param threads that may share the work
+     */
+    public Path finish(RunOutcome outcome, String scenarioFile, int threads, List<RunFiles> further) {
+        List<RunFiles> files = new ArrayList<>();
+        outcome.decisions().forEach((variant, taken) -> {
+            String file = "decisions" + (variant.isEmpty() ? "" : "-" + variant) + ".jsonl";
+            if (!taken.isEmpty()) {
+                files.add(new RunFiles(
+                        file,
+                        folder -> Files.write(
+                                folder.resolve(file),
+                                taken.stream().map(RecordedDecision::toLine).toList())));
             }
         });
+        files.add(new RunFiles(TraceFile.NAME, folder -> TraceFile.write(folder, scenarioFile, outcome.traces())));
+        files.addAll(outcome.data().files(threads));
+        files.addAll(further);
+        return finish(outcome.result(), files);
     }
 
     /** {@link #finish(RunOutcome, String)} for a suite, whose traces are kept by the runs of its scenarios. */
     public Path finish(RunResult result) {
-        return finish(result, () -> {});
-    }
-
-    /** Something that writes files. */
-    @FunctionalInterface
-    private interface Writing {
-        void write() throws IOException;
+        return finish(result, List.of());
     }
 
     /** Files that the scenario names and that are no longer what the run has read; empty if all are. */
@@ -270,25 +274,26 @@ public final class RunDirectory {
                         .toList());
     }
 
-    private Path finish(RunResult result, Writing further) {
+    /** {@link #finish(RunResult)} with more to write. */
+    public Path finish(RunResult result, List<RunFiles> further) {
         String usual = result.completion() == Completion.INTERRUPTED ? name + "-interrupted" : name;
         Path place = parent.resolve(usual);
         for (int number = 2; isLive && Files.exists(place); number++) {
             place = parent.resolve(usual + "-" + number);
         }
         Path written = draft;
+        DraftFiles files = new DraftFiles(draft, further);
         try {
-            further.write();
-            RunReport.write(repeatable(result), draft);
+            files.write(repeatable(result));
             takePlace(place);
             isPlaced = true;
             written = place;
             pointLatest(place);
             return place;
         } catch (IOException e) {
-            throw new InvalidInputException(unwritable(out) + reason(written, e) + "; " + kept(written), e);
-        } catch (IllegalStateException undrawable) {
-            throw new InvalidInputException(undrawable.getMessage() + "; " + kept(written), undrawable);
+            throw new InvalidInputException(unwritable(out) + reason(written, e) + "; " + kept(written, files), e);
+        } catch (IllegalStateException | InvalidInputException told) {
+            throw new InvalidInputException(told.getMessage() + "; " + kept(written, files), told);
         }
     }
 
@@ -338,17 +343,23 @@ public final class RunDirectory {
     }
 
     /** Gives what was written a name under which {@link #discard} leaves it alone, and says where it is. */
-    private String kept(Path written) {
+    private String kept(Path written, DraftFiles files) {
+        if (!files.hasResult()) {
+            return "nothing could be kept; make room" + OTHER_FOLDER;
+        }
         Path kept = written;
         if (written.equals(draft)) {
             kept = draft.resolveSibling("incomplete" + draft.getFileName());
+            for (int number = 2; Files.exists(kept); number++) {
+                kept = draft.resolveSibling("incomplete" + draft.getFileName() + "-" + number);
+            }
             try {
                 Files.move(draft, kept);
             } catch (IOException e) {
                 return "what was written could not be kept";
             }
         }
-        return "what was written is in " + kept + "; complete it with: omerta report " + kept;
+        return files.advice(kept);
     }
 
     private void pointLatest(Path place) throws IOException {

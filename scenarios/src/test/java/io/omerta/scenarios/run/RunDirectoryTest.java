@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.reports.RunReport;
+import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
@@ -88,6 +90,57 @@ class RunDirectoryTest {
 
         assertEquals(first.draft(), second.draft());
         assertTrue(Files.isDirectory(second.draft()));
+    }
+
+    /** The message, when the disk is full in the middle of a further file. */
+    private String cutOff() {
+        RunDirectory directory = RunDirectory.prepare(folder, SCENARIO, "");
+        RunFiles half = new RunFiles("the large table", draft -> {
+            Files.writeString(draft.resolve("large.csv"), "a,b");
+            throw new IOException("No space left on device");
+        });
+        String message = assertThrows(
+                        InvalidInputException.class, () -> directory.finish(outcome, "small.yaml", 1, List.of(half)))
+                .getMessage();
+        directory.discard();
+        return String.valueOf(message);
+    }
+
+    private static Path toReport(String message) {
+        return Path.of(message.substring(message.indexOf("omerta report ") + "omerta report ".length()));
+    }
+
+    @Test
+    void aFullDiskLeavesTheResultAndNoFileThatIsCutOff() throws IOException {
+        String message = cutOff();
+
+        assertTrue(message.contains("only a new run writes the large table;"), message);
+        assertEquals(List.of("result.json", "traces.json"), names(toReport(message)));
+        assertEquals(
+                TraceHash.ofRun(outcome.traces()),
+                RunReport.read(toReport(message)).manifest().traceSha256());
+    }
+
+    @Test
+    void aSecondFailureKeepsItsResultBesideThatOfTheFirst() {
+        Path first = toReport(cutOff());
+        Path second = toReport(cutOff());
+
+        assertNotEquals(first, second);
+        assertTrue(Files.exists(first.resolve("result.json")) && Files.exists(second.resolve("result.json")));
+    }
+
+    @Test
+    void withoutAResultNoReportIsAdvised() throws IOException {
+        RunDirectory directory = RunDirectory.prepare(folder, SCENARIO, "");
+        Files.createDirectory(directory.draft().resolve("result.json"));
+
+        String message = String.valueOf(assertThrows(InvalidInputException.class, () -> finish(directory))
+                .getMessage());
+        directory.discard();
+
+        assertTrue(message.contains("nothing could be kept"), message);
+        assertEquals(List.of(), names(folder.resolve("small-gossip")));
     }
 
     @Test
