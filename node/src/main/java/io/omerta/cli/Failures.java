@@ -4,6 +4,7 @@ import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.InvalidConfigException;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -55,6 +56,12 @@ final class Failures {
             return CliExit.TRY_AGAIN.code();
         }
         return isForUsers(failure) ? invalidInput(failure) : internal(failure, arguments);
+    }
+
+    /** A command has ended with {@code code}, but not all that it printed has arrived. That is no success. */
+    int lostOutput(IOException loss, int code) {
+        print("the output is cut off: " + FileTrouble.reason(loss) + "; make room, or send it elsewhere");
+        return code == CliExit.HELD.code() ? CliExit.INVALID_INPUT.code() : code;
     }
 
     /** Whether an exception says what is wrong with what the user gave, and what to do. */

@@ -3,7 +3,9 @@ package io.omerta.cli;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.StandardOutput;
 import io.omerta.cli.terminal.Terminal;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
@@ -52,9 +54,12 @@ public final class Omerta implements Callable<Integer> {
     public static void main(String[] arguments) {
         int code = CliExit.INTERNAL_ERROR.code();
         try {
-            Terminal terminal = Terminal.ofProcess();
+            StandardOutput out = new StandardOutput();
+            Terminal terminal = Terminal.ofProcess(out);
             System.setOut(System.err); // standard output belongs to results; DSOL's loggers, for one, write to it
             code = run(terminal, arguments);
+            IOException loss = out.loss();
+            code = loss == null ? code : new Failures(terminal).lostOutput(loss, code);
         } catch (Throwable unreported) { // before a command began, or while its failure was told
             System.err.print("error: the program cannot go on; if memory is short, give it more in OMERTA_JAVA_OPTS: ");
             System.err.println(unreported); // apart, as joining texts may load classes for which there is no room

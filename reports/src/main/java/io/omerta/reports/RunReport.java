@@ -15,8 +15,6 @@ import io.omerta.reports.text.FileNames;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,24 +89,13 @@ public final class RunReport {
             String svg = drawing.svg("chart-" + names.get(i));
             figures.add(new ReportPage.Figure(svg, ChartData.json(chart, context)));
             write(charts, names.get(i) + ".svg", XML_DECLARATION + svg + "\n");
-            write(charts.resolve(names.get(i) + ".png"), drawing.png());
+            byte[] png = drawing.png();
+            WholeFile.write(charts.resolve(names.get(i) + ".png"), stream -> stream.write(png));
         }
         return figures;
     }
 
     private static void write(Path directory, String name, String text) throws IOException {
-        // Not Files.writeString, which refuses half a surrogate pair: a report must not fail on a strange title.
-        write(directory.resolve(name), text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** A file that is cut off would pass for a whole one. */
-    private static void write(Path file, byte[] content) throws IOException {
-        OutputStream stream = Files.newOutputStream(file);
-        try (stream) {
-            stream.write(content);
-        } catch (IOException cutOff) {
-            Files.deleteIfExists(file);
-            throw cutOff;
-        }
+        WholeFile.write(directory.resolve(name), text);
     }
 }

@@ -6,12 +6,14 @@ import io.omerta.cli.process.Interruption;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.explore.Counterexample;
 import io.omerta.protocol.explore.Explorer;
 import io.omerta.protocol.explore.InformalTrace;
 import io.omerta.protocol.explore.Progress;
 import io.omerta.protocol.explore.Report;
 import io.omerta.protocol.explore.ToldRun;
+import io.omerta.reports.WholeFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.HeapWatch;
 import io.omerta.scenarios.run.InconclusiveRun;
@@ -230,9 +232,10 @@ public final class CheckCommand implements Callable<Integer> {
         Path file = folder.resolve("counterexample.itf.json");
         try {
             Files.createDirectories(folder);
-            new JsonMapper().writeValue(file.toFile(), InformalTrace.of(run, run.violation()));
+            WholeFile.write(
+                    file, stream -> new JsonMapper().writeValue(stream, InformalTrace.of(run, run.violation())));
         } catch (IOException e) {
-            throw new InvalidInputException(file + ": error: cannot be written: " + e.getMessage(), e);
+            throw new InvalidInputException(file + ": error: cannot be written: " + FileTrouble.reason(e), e);
         }
         terminal.err().println("trace: " + file);
     }

@@ -1,6 +1,8 @@
 package io.omerta.cli.check;
 
+import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.explore.Counterexample;
+import io.omerta.reports.WholeFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -65,11 +67,11 @@ public record CounterexampleFile(List<String> arguments, List<String> moves) {
         try {
             Files.createDirectories(directory);
             Path file = directory.resolve(NAME);
-            Files.writeString(file, String.join("\n", lines) + "\n");
-            Files.writeString(directory.resolve(CHART_NAME), counterexample.chart());
+            WholeFile.write(file, String.join("\n", lines) + "\n");
+            WholeFile.write(directory.resolve(CHART_NAME), counterexample.chart());
             return file;
         } catch (IOException e) {
-            throw new InvalidInputException(directory + ": error: cannot be written: " + e.getMessage(), e);
+            throw new InvalidInputException(directory + ": error: cannot be written: " + FileTrouble.reason(e), e);
         }
     }
 }

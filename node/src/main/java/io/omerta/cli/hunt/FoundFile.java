@@ -1,6 +1,7 @@
 package io.omerta.cli.hunt;
 
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.scenarios.hunt.FoundScenario;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -42,10 +43,29 @@ final class FoundFile {
     }
 
     /** Writes one of several. */
-    Path write(Terminal terminal, Failing least, String scenario, String variant) throws IOException {
+    Path write(Terminal terminal, Failing least, String scenario, String variant) {
         Path file = folder(scenario, true).resolve("minimal-" + variant + ".yaml");
-        replace(terminal, least, scenario, file);
+        writeOrShow(terminal, least, scenario, file);
         return file;
+    }
+
+    /**
+     * What cannot be written is shown, since it may have taken hours to find.
+     *
+     * @return SHA-256 of the trace of what is written
+     */
+    private static String writeOrShow(Terminal terminal, Failing least, String scenario, Path file) {
+        try {
+            return replace(terminal, least, scenario, file);
+        } catch (IOException e) {
+            terminal.out().stream()
+                    .print(FoundScenario.text(least, scenario, Path.of("").toAbsolutePath()));
+            throw new InvalidInputException(
+                    "cannot write " + file + ": " + FileTrouble.reason(e)
+                            + "; what was found is printed instead: save it as a file of the present folder, or choose"
+                            + " another place with --to",
+                    e);
+        }
     }
 
     /**
@@ -70,13 +90,15 @@ final class FoundFile {
         if (!isKept) {
             Files.copy(file, kept);
         }
-        String trace = FoundScenario.write(least, scenario, file);
-        if (Files.mismatch(kept, file) >= 0) {
-            terminal.err().println("what " + file + " held before is kept as " + kept);
-        } else if (!isKept) {
-            Files.delete(kept);
+        try {
+            return FoundScenario.write(least, scenario, file);
+        } finally {
+            if (!Files.exists(file) || Files.mismatch(kept, file) >= 0) {
+                terminal.err().println("what " + file + " held before is kept as " + kept);
+            } else if (!isKept) {
+                Files.delete(kept);
+            }
         }
-        return trace;
     }
 
     private static Path earlier(Path file, int number) {
@@ -89,11 +111,11 @@ final class FoundFile {
      * @param hunted runs that it took to find it, if it had to be looked for
      * @param runs that it took to make it small
      */
-    void write(Terminal terminal, String scenario, Failing least, long hunted, long runs) throws IOException {
+    void write(Terminal terminal, String scenario, Failing least, long hunted, long runs) {
         Path file = to == null
                 ? Path.of("out", scenario, "minimal-" + least.violation().id() + ".yaml")
                 : to;
-        String trace = replace(terminal, least, scenario, file);
+        String trace = writeOrShow(terminal, least, scenario, file);
         terminal.out().println("violated  " + least.violation().statement());
         terminal.out().println("          " + least.violation().measured());
         terminal.out()

@@ -22,7 +22,6 @@ import io.omerta.scenarios.run.KnownReplications;
 import io.omerta.scenarios.run.UnmeasuredMetric;
 import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.replication.CancellationToken;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,7 +80,7 @@ public final class HuntCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         Scenario scenario = scenarioOptions.load();
         refuse(scenario);
         IdleSettings.of(scenario).forEach(terminal.err()::println);
@@ -171,8 +170,7 @@ public final class HuntCommand implements Callable<Integer> {
                 less -> progress.update(() -> FoundFile.size(less) + ", " + budget.runs() + " runs"));
     }
 
-    private boolean hunt(Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries)
-            throws IOException {
+    private boolean hunt(Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries) {
         Prey prey = look("", scenario, token, progress, tries);
         Failing failing = prey.result().failing();
         if (undecided) {
@@ -195,8 +193,7 @@ public final class HuntCommand implements Callable<Integer> {
         return true;
     }
 
-    private boolean huntEach(Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries)
-            throws IOException {
+    private boolean huntEach(Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries) {
         HuntTable table = new HuntTable(
                 terminal, scenario.variants().stream().map(Variant::name).toList());
         for (Variant variant : scenario.variants()) {

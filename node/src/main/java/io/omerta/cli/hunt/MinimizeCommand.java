@@ -14,7 +14,6 @@ import io.omerta.scenarios.hunt.Trials;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.UnmeasuredMetric;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +65,7 @@ public final class MinimizeCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         Path file = scenarioOptions.file();
         RecordedRun run = Files.isDirectory(file) ? RecordedRun.open(file) : null;
         Scenario scenario = run == null ? scenarioOptions.load() : run.scenario();

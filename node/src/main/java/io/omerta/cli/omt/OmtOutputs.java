@@ -1,6 +1,8 @@
 package io.omerta.cli.omt;
 
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.reports.WholeFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,10 +45,11 @@ final class OmtOutputs {
             Path path = out.resolve(file);
             try {
                 Files.createDirectories(path.toAbsolutePath().getParent());
-                Files.writeString(path, output.content());
+                WholeFile.write(path, output.content());
             } catch (IOException e) {
                 throw new InvalidInputException(
-                        path + ": error: cannot be written: " + e + "; give --out a directory that can be written to",
+                        path + ": error: cannot be written: " + FileTrouble.reason(e)
+                                + "; give --out a directory that can be written to",
                         e);
             }
             terminal.out().println("wrote " + path);

@@ -1,6 +1,7 @@
 package io.omerta.cli.results;
 
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.reports.RunReport;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.ComparisonReport;
@@ -33,7 +34,14 @@ record ComparisonPage(Path one, Path two) {
                 divergence,
                 common,
                 command);
-        RunReport.write(report, Files.createDirectories(folder));
+        try {
+            RunReport.write(report, Files.createDirectories(folder));
+        } catch (IOException e) {
+            throw new InvalidInputException(
+                    "cannot write into " + folder + ": " + FileTrouble.reason(e)
+                            + "; make room, or choose another folder with --out DIR",
+                    e);
+        }
         terminal.out().println("report  " + folder.resolve("index.html"));
     }
 

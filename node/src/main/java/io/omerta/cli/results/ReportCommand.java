@@ -2,6 +2,7 @@ package io.omerta.cli.results;
 
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.reports.RunReport;
 import io.omerta.reports.data.ResultFile;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -34,7 +35,7 @@ public final class ReportCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         if (!Files.exists(run.resolve(ResultFile.NAME))) {
             throw new InvalidInputException(
                     run + " is not the directory of a run: " + RunDirectory.lacks(run, ResultFile.NAME));
@@ -44,6 +45,11 @@ public final class ReportCommand implements Callable<Integer> {
             RunReport.writeFromResult(result, run);
             new RunSummary(terminal).print(result, run, json);
             return CliExit.HELD.code();
+        } catch (IOException e) {
+            throw new InvalidInputException(
+                    "cannot draw the report of " + run + ": " + FileTrouble.describe(e)
+                            + "; make room, or copy the folder to where it can be written to",
+                    e);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }

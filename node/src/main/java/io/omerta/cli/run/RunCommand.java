@@ -130,7 +130,7 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
             }
             CliExit exit = runOptions.finish(terminal, outcome.result(), finished);
             if (view) {
-                new RunView(finished, "", -1).write(new Showing(terminal, null, false));
+                new RunView(finished, "", -1).write(finished, new Showing(terminal, null, false));
             }
             return exit;
         } finally {

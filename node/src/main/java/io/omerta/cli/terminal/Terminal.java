@@ -41,8 +41,13 @@ public record Terminal(Channel out, Channel err, int widthColumns) {
 
     /** The terminal of this process. */
     public static Terminal ofProcess() {
+        return ofProcess(new StandardOutput());
+    }
+
+    /** The same, for one who asks in the end whether output was lost. */
+    public static Terminal ofProcess(StandardOutput out) {
         return of(
-                new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
                 System.getProperties(),
                 System.getenv());

@@ -28,8 +28,8 @@ public record RunView(Path run, String variant, int replication) {
     /** How evidence names a replication. */
     private static final Pattern REPLICATION = Pattern.compile("replication (\\d+)");
 
-    /** Runs it again, writes the page into the directory of the run, and a trace beside it if that is wished for. */
-    public void write(Showing showing) throws Exception {
+    /** Runs it again, writes the page into a folder, and a trace beside it if that is wished for. */
+    public void write(Path folder, Showing showing) throws Exception {
         Terminal terminal = showing.terminal();
         RecordedRun recorded = RecordedRun.open(run);
         ReplicationRecord shown = chosen(recorded.recorded().traces());
@@ -49,7 +49,7 @@ public record RunView(Path run, String variant, int replication) {
                             + (changes.isEmpty() ? "the run does not repeat itself" : String.join("; ", changes))));
             terminal.err().println(seen.recording().warning());
         }
-        new ViewFile(run, name).write(seen.recording(), showing);
+        new ViewFile(folder, name).write(seen.recording(), showing);
     }
 
     private ReplicationRecord chosen(List<ReplicationRecord> records) throws IOException {

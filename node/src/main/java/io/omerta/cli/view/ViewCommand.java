@@ -32,6 +32,8 @@ public final class ViewCommand implements Callable<Integer> {
         PERFETTO
     }
 
+    private static final Path USUAL_OUT = Path.of("out");
+
     private final Terminal terminal;
 
     @Parameters(
@@ -76,9 +78,8 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Folder for the page of a scenario file; others are written beside what they show (default:"
-                    + " ${DEFAULT-VALUE}).")
-    private Path out = Path.of("out");
+            description = "Folder for the page (default: beside what it shows; out for a scenario file).")
+    private @Nullable Path out;
 
     public ViewCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -97,19 +98,23 @@ public final class ViewCommand implements Callable<Integer> {
                 throw new InvalidInputException("a counterexample is shown whole; leave out --from");
             }
             CheckCommand.Told told = CheckCommand.told(terminal, counterexample);
-            new ViewFile(counterexample.toAbsolutePath().resolveSibling(""), "counterexample")
+            new ViewFile(outOr(counterexample.toAbsolutePath().resolveSibling("")), "counterexample")
                     .write(CounterexampleView.of(told.run(), told.protocol().toString()), showing);
         } else if (Files.isRegularFile(run)) {
-            ScenarioView.of(run, variant, replicationOr(0)).write(out, showing);
+            ScenarioView.of(run, variant, replicationOr(0)).write(outOr(USUAL_OUT), showing);
         } else if (LiveView.isOfNodes(run)) {
             refuseChoice("what live nodes have recorded");
             Recording recording =
                     LiveView.of(LiveView.nodes(run), NodeIdentityOptions.firstLine(passphraseFile), showing);
-            new ViewFile(run, "recording").write(recording, showing);
+            new ViewFile(outOr(run), "recording").write(recording, showing);
         } else {
             run(showing);
         }
         return CliExit.HELD.code();
+    }
+
+    private Path outOr(Path otherwise) {
+        return out == null ? otherwise : out;
     }
 
     private int replicationOr(int otherwise) {
@@ -132,9 +137,9 @@ public final class ViewCommand implements Callable<Integer> {
                             + (RunDirectory.isSummary(run)
                                     ? " sums up a sweep; its scenario is run as it is written, at none of the points"
                                     : " is not whole; its scenario is run again from the beginning"));
-            ScenarioView.of(scenario, variant, replicationOr(0)).write(out, showing);
+            ScenarioView.of(scenario, variant, replicationOr(0)).write(outOr(USUAL_OUT), showing);
         } else {
-            new RunView(run, variant, replicationOr(-1)).write(showing);
+            new RunView(run, variant, replicationOr(-1)).write(outOr(run), showing);
         }
     }
 }

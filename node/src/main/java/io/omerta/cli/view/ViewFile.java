@@ -1,6 +1,8 @@
 package io.omerta.cli.view;
 
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.reports.WholeFile;
 import io.omerta.reports.view.PerfettoTrace;
 import io.omerta.reports.view.Recording;
 import io.omerta.reports.view.ViewPage;
@@ -33,12 +35,16 @@ record ViewFile(Path directory, String name) {
         Path page = directory.resolve("view-" + name + ".html");
         Path trace = directory.resolve("view-" + name + ".perfetto.json.gz");
         try {
-            Files.writeString(page, ViewPage.html(recording));
+            Files.createDirectories(directory);
+            WholeFile.write(page, ViewPage.html(recording));
             if (showing.perfetto()) {
-                PerfettoTrace.write(recording, Files.newOutputStream(trace));
+                WholeFile.write(trace, stream -> PerfettoTrace.write(recording, stream));
             }
         } catch (IOException e) {
-            throw new InvalidInputException("cannot write into " + directory + ": " + e.getMessage(), e);
+            throw new InvalidInputException(
+                    "cannot write into " + directory + ": " + FileTrouble.reason(e)
+                            + "; choose another folder with --out DIR",
+                    e);
         }
         terminal.out().println("view    " + page);
         if (showing.perfetto()) {

@@ -70,6 +70,14 @@ class HuntCommandTest {
     }
 
     @Test
+    void whatCannotBeWrittenIsPrintedAndRunsAsAScenario() {
+        assertEquals(3, run("minimize", FAILING, "--runs", "2", "--to", "{}/small.yaml/found.yaml"), transcript.err());
+        assertTrue(transcript.err().contains("what was found is printed instead"), transcript.err());
+
+        assertEquals(1, run("run", transcript.out(), "--out", "{}/out"), transcript.err());
+    }
+
+    @Test
     void whatIsFoundRunsAsAScenario() {
         assertEquals(1, run("hunt", FAILING, "--runs", "5", "--to", "{}/found.yaml"), transcript.err());
 

@@ -1,6 +1,7 @@
 package io.omerta.cli.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -46,6 +47,17 @@ class ViewCommandTest {
                     ByteBuffer.wrap(whole, 0, Integer.BYTES).getInt());
             return new JsonMapper().readTree(new String(whole, Integer.BYTES, length, StandardCharsets.UTF_8));
         }
+    }
+
+    @Test
+    void thePageOfARunGoesWhereOutSays() {
+        Path scenario = SmallScenario.write(folder, "small.yaml", SmallScenario.GOSSIP);
+        omerta("run", scenario.toString(), "--replications=1", "--out=" + folder);
+
+        assertEquals(0, omerta("view", folder + "/latest", "--out=" + folder + "/pages"), transcript.err());
+
+        assertTrue(Files.exists(folder.resolve("pages/view-0.html")));
+        assertFalse(Files.exists(folder.resolve("latest/view-0.html")));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.hunt;
 
+import io.omerta.reports.WholeFile;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
@@ -38,6 +39,23 @@ public final class FoundScenario {
     }
 
     /**
+     * The text of its file.
+     *
+     * @param name of the scenario that it was found in
+     * @param folder absolute; files are named from there
+     */
+    public static String text(Failing failing, String name, Path folder) {
+        return failing.draft()
+                .withFilesAt(pathsFrom(folder, failing.draft()))
+                .with("title", quoted("Violates " + failing.violation().id()))
+                .with(
+                        "description",
+                        quoted(failing.violation().statement() + "; found in " + name + ": "
+                                + failing.violation().measured()))
+                .text();
+    }
+
+    /**
      * Writes it, and runs what was written. Files that it names are named from its new place. If one of them has {@linkplain
      * #changedFiles changed}, it is run with what they held before.
      *
@@ -48,15 +66,7 @@ public final class FoundScenario {
     public static String write(Failing failing, String name, Path file) throws IOException {
         Path folder = file.toAbsolutePath().normalize().resolveSibling("");
         Files.createDirectories(folder);
-        String text = failing.draft()
-                .withFilesAt(pathsFrom(folder, failing.draft()))
-                .with("title", quoted("Violates " + failing.violation().id()))
-                .with(
-                        "description",
-                        quoted(failing.violation().statement() + "; found in " + name + ": "
-                                + failing.violation().measured()))
-                .text();
-        Files.writeString(file, text);
+        WholeFile.write(file, text(failing, name, folder));
         Scenario written =
                 changedFiles(failing).isEmpty() ? ScenarioLoader.load(file, List.of()) : loaded(failing.draft());
         Trial again = Trial.of(written, Long.MAX_VALUE, () -> false);

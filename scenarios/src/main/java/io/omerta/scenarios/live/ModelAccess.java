@@ -11,11 +11,10 @@ import io.omerta.sim.agents.llm.ModelSettings.Prices;
 import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.agents.node.AgentsSpec;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -111,14 +110,23 @@ public final class ModelAccess implements Conversations.Outside {
     public Consumer<Recording> sink() {
         return recording -> {
             try {
-                Files.write(
-                        cassette,
-                        (recording.toLine() + "\n").getBytes(StandardCharsets.UTF_8),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.APPEND);
+                append((recording.toLine() + "\n").getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 throw new InvalidInputException("cannot record to " + cassette + ": " + e.getMessage(), e);
             }
         };
+    }
+
+    /** Half a line, as a full disk leaves it, would make all that is recorded unreadable. */
+    private synchronized void append(byte[] line) throws IOException {
+        try (FileOutputStream file = new FileOutputStream(cassette.toFile(), true)) {
+            long before = file.getChannel().size();
+            try {
+                file.write(line);
+            } catch (IOException cutOff) {
+                file.getChannel().truncate(before);
+                throw cutOff;
+            }
+        }
     }
 }

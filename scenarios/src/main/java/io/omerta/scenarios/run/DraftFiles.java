@@ -30,9 +30,13 @@ final class DraftFiles {
     void write(RunResult result) throws IOException {
         RunReport.writeResult(result, draft);
         hasResult = true;
-        while (!unwritten.isEmpty()) {
-            writeWholeOrNot(unwritten.element());
-            unwritten.remove();
+        try {
+            while (!unwritten.isEmpty()) {
+                writeWholeOrNot(unwritten.element());
+                unwritten.remove();
+            }
+        } finally {
+            removeHidden();
         }
         RunReport.writeFromResult(result, draft);
     }
@@ -48,6 +52,15 @@ final class DraftFiles {
                 }
             }
             throw failure;
+        }
+    }
+
+    /** Hidden files are what further files are made of: nobody would use them, or find them to make room. */
+    private void removeHidden() throws IOException {
+        for (Path file : present()) {
+            if (String.valueOf(file.getFileName()).startsWith(".")) {
+                Files.delete(file);
+            }
         }
     }
 

@@ -80,10 +80,9 @@ public final class EventExport implements RunContext.TraceSinks {
                     Files.delete(part); // or the disk would have to hold all events twice
                 }
             }
-        } finally {
-            for (Path part : parts.values()) {
-                Files.deleteIfExists(part);
-            }
+        }
+        for (Path part : parts.values()) {
+            Files.deleteIfExists(part);
         }
     }
 

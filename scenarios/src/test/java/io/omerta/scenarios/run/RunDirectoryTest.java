@@ -93,8 +93,9 @@ class RunDirectoryTest {
     }
 
     /** The message, when the disk is full in the middle of a further file. */
-    private String cutOff() {
+    private String cutOff() throws IOException {
         RunDirectory directory = RunDirectory.prepare(folder, SCENARIO, "");
+        Files.writeString(directory.draft().resolve(".events-0"), "{}");
         RunFiles half = new RunFiles("the large table", draft -> {
             Files.writeString(draft.resolve("large.csv"), "a,b");
             throw new IOException("No space left on device");
@@ -122,7 +123,7 @@ class RunDirectoryTest {
     }
 
     @Test
-    void aSecondFailureKeepsItsResultBesideThatOfTheFirst() {
+    void aSecondFailureKeepsItsResultBesideThatOfTheFirst() throws IOException {
         Path first = toReport(cutOff());
         Path second = toReport(cutOff());
 

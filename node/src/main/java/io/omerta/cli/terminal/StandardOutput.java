@@ -1,0 +1,54 @@
+package io.omerta.cli.terminal;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** The standard output of this process. It remembers what went wrong, of which a {@link java.io.PrintStream} says nothing. */
+public final class StandardOutput extends OutputStream {
+    // As in sys/stat.h.
+    private static final int TYPE = 0xF000;
+    private static final int PIPE = 0x1000;
+    private static final int SOCKET = 0xC000;
+
+    private final OutputStream stream = new FileOutputStream(FileDescriptor.out);
+    private volatile @Nullable IOException failure;
+
+    @Override
+    public void write(int one) throws IOException {
+        write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        try {
+            stream.write(bytes, offset, length);
+        } catch (IOException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        stream.close();
+    }
+
+    /** Why some of the output is lost; null if none is, or if its reader has only had enough, as {@code head} has. */
+    public @Nullable IOException loss() {
+        return failure == null || hasReader() ? null : failure;
+    }
+
+    private static boolean hasReader() {
+        try {
+            int type = (Integer) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & TYPE;
+            return type == PIPE || type == SOCKET;
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return false;
+        }
+    }
+}
