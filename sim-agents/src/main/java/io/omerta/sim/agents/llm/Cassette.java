@@ -6,7 +6,10 @@ import io.omerta.sim.agents.llm.ChatPort.Caller;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class Cassette {
     private final String name;
     private final Map<String, Recording> recordings = new TreeMap<>();
+
+    /** Keys of the questions that a model is being asked. */
+    private final Set<String> claimed = new TreeSet<>();
+
     private final @Nullable Consumer<Recording> sink;
 
     /**
@@ -34,10 +41,11 @@ final class Cassette {
         return (caller, request) -> answer(caller, request, model, origin, requests);
     }
 
-    private synchronized ChatReply answer(
+    private ChatReply answer(
             Caller caller, ChatRequest request, @Nullable ChatPort model, Recording.Origin origin, Requests requests) {
         JsonNode canonical = request.canonical();
-        Recording known = recordings.get(Recording.key(caller, canonical));
+        String key = Recording.key(caller, canonical);
+        Recording known = knownOrClaimed(key);
         requests.begin();
         if (known != null) {
             while (requests.made() < known.requests()) {
@@ -45,17 +53,46 @@ final class Cassette {
             }
             return known.reply();
         }
-        if (model == null || sink == null) {
-            throw new UndecidedException(missing(caller, canonical));
+        try {
+            if (model == null || sink == null) {
+                throw new UndecidedException(missing(caller, canonical));
+            }
+            ChatReply reply = model.ask(caller, request);
+            keep(new Recording(caller, origin, canonical, reply, requests.made()), sink);
+            return reply;
+        } finally {
+            release(key);
         }
-        ChatReply reply = model.ask(caller, request);
-        Recording recording = new Recording(caller, origin, canonical, reply, requests.made());
-        recordings.put(recording.key(), recording);
-        sink.accept(recording);
-        return reply;
     }
 
-    private String missing(Caller caller, JsonNode request) {
+    /** The recording, or null for the one thread that is to ask for it: a question is paid for once, and has one answer. */
+    private synchronized @Nullable Recording knownOrClaimed(String key) {
+        while (claimed.contains(key)) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CancellationException("interrupted while it waited for a language model");
+            }
+        }
+        Recording known = recordings.get(key);
+        if (known == null) {
+            claimed.add(key);
+        }
+        return known;
+    }
+
+    private synchronized void keep(Recording recording, Consumer<Recording> to) {
+        recordings.put(recording.key(), recording);
+        to.accept(recording);
+    }
+
+    private synchronized void release(String key) {
+        claimed.remove(key);
+        notifyAll();
+    }
+
+    private synchronized String missing(Caller caller, JsonNode request) {
         StringBuilder message = new StringBuilder("no recording answers agent ")
                 .append(caller)
                 .append(" in ")
