@@ -7,6 +7,7 @@ import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.service.NodeRefusedException;
+import io.omerta.node.store.JournalException;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.FailedRun;
 import io.omerta.scenarios.run.HeapWatch;
@@ -69,6 +70,7 @@ final class Failures {
         return failure instanceof InvalidInputException
                 || (failure instanceof FailedRun run && run.isBeyondLimit())
                 || failure instanceof NodeRefusedException
+                || failure instanceof JournalException
                 || failure instanceof InvalidConfigException
                 || failure instanceof InvalidIdentityException;
     }

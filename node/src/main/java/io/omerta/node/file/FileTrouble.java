@@ -6,6 +6,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
 
 /** Why something could not be done with a file, of which Java often gives only the name. */
 public final class FileTrouble {
@@ -34,6 +35,11 @@ public final class FileTrouble {
                 || trouble instanceof NoSuchFileException
                 || trouble instanceof FileAlreadyExistsException
                 || trouble instanceof NotDirectoryException);
+    }
+
+    /** The file and the reason; {@code place} where Java names no file, as on a full disk. */
+    public static String describe(IOException trouble, Path place) {
+        return trouble instanceof FileSystemException ? describe(trouble) : place + ": " + reason(trouble);
     }
 
     /** The file, if there is one, and the reason. */

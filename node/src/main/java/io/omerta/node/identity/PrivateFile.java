@@ -76,7 +76,17 @@ final class PrivateFile {
             throw new InvalidIdentityException(
                     file + ": exists already and is left as it is; move it away to make a new one", e);
         } catch (IOException e) {
+            discard(next, e);
             throw new InvalidIdentityException(file + ": cannot be written: " + FileTrouble.reason(e), e);
+        }
+    }
+
+    /** Half a file may hold a whole key. */
+    private static void discard(Path draft, IOException why) {
+        try {
+            Files.deleteIfExists(draft);
+        } catch (IOException stays) {
+            why.addSuppressed(stays);
         }
     }
 

@@ -81,7 +81,7 @@ public final class NodeBackup {
             SealedBundle.create(file, content, seal, new SecureRandom());
             return Files.size(file);
         } catch (IOException e) {
-            throw new NodeRefusedException(FileTrouble.describe(e), e);
+            throw new NodeRefusedException(FileTrouble.describe(e, folder.root()), e);
         }
     }
 
@@ -132,7 +132,7 @@ public final class NodeBackup {
             }
             PeerId unused = to.fresh().alone(() -> fill(to, content, ask, invite, passphrase));
         } catch (IOException e) {
-            throw new NodeRefusedException(FileTrouble.describe(e), e);
+            throw new NodeRefusedException(FileTrouble.describe(e, to.root()), e);
         }
     }
 
@@ -171,7 +171,7 @@ public final class NodeBackup {
             whole = true;
             return restored;
         } catch (IOException e) {
-            throw new NodeRefusedException(FileTrouble.describe(e), e);
+            throw new NodeRefusedException(FileTrouble.describe(e, to.root()), e);
         } finally {
             if (!whole) {
                 to.fresh().clear(List.of());
