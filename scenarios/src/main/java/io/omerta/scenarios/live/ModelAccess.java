@@ -13,7 +13,9 @@ import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.agents.node.AgentsSpec;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -110,23 +112,36 @@ public final class ModelAccess implements Conversations.Outside {
     public Consumer<Recording> sink() {
         return recording -> {
             try {
-                append((recording.toLine() + "\n").getBytes(StandardCharsets.UTF_8));
+                append(recording.toLine());
             } catch (IOException e) {
-                throw new InvalidInputException("cannot record to " + cassette + ": " + e.getMessage(), e);
+                throw new InvalidInputException(
+                        "cannot record to " + cassette + ": " + e.getMessage()
+                                + "; what was recorded before is kept, and not asked again",
+                        e);
             }
         };
     }
 
-    /** Half a line, as a full disk leaves it, would make all that is recorded unreadable. */
-    private synchronized void append(byte[] line) throws IOException {
+    /** Adds a line of its own, or nothing: half a one, or two in one, would make all that is recorded unreadable. */
+    private synchronized void append(String line) throws IOException {
+        Files.createDirectories(cassette.toAbsolutePath().resolveSibling(""));
         try (FileOutputStream file = new FileOutputStream(cassette.toFile(), true)) {
             long before = file.getChannel().size();
+            String whole = (before == 0 || endsLine(before - 1) ? "" : "\n") + line + "\n";
             try {
-                file.write(line);
+                file.write(whole.getBytes(StandardCharsets.UTF_8));
             } catch (IOException cutOff) {
                 file.getChannel().truncate(before);
                 throw cutOff;
             }
+        }
+    }
+
+    /** An editor may have saved the last line without its end. */
+    private boolean endsLine(long place) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(cassette.toFile(), "r")) {
+            file.seek(place);
+            return file.read() == '\n';
         }
     }
 }

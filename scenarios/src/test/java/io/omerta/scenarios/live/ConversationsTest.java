@@ -15,6 +15,7 @@ import io.omerta.sim.agents.decision.Mind.Evidence;
 import io.omerta.sim.agents.decision.NoDecisionException;
 import io.omerta.sim.agents.decision.UndecidedException;
 import io.omerta.sim.agents.llm.Budget;
+import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.Conversations.Mode;
 import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.agents.llm.ModelSettings;
@@ -209,6 +210,22 @@ class ConversationsTest {
                         .model(mind, "agent")
                         .decide(Minds.REQUEST));
         assertEquals(Recording.Origin.SYNTHETIC, recordings.get(0).origin());
+    }
+
+    @Test
+    void aCassetteWhoseLastLineHasNoEndStaysReadable() throws IOException {
+        Path cassette = folder.resolve("new folder/cassette.jsonl");
+        LlmMind mind = mind(true);
+        Conversations conversations = Minds.conversations(Mode.RECORD, mind, cassette.toString(), List.of());
+        conversations.model(mind, "agent").decide(Minds.REQUEST);
+        String first = Files.readString(cassette);
+        Files.writeString(cassette, first.strip());
+
+        Minds.conversations(Mode.RECORD, mind, cassette.toString(), List.of())
+                .model(mind, "agent")
+                .decide(Minds.REQUEST);
+
+        assertEquals(first + first, Files.readString(cassette));
     }
 
     @Test
