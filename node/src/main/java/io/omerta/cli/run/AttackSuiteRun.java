@@ -4,6 +4,7 @@ import io.omerta.cli.process.Interruption;
 import io.omerta.cli.results.VerdictLines;
 import io.omerta.cli.run.ScenarioSeries.Item;
 import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.data.RunFiles;
@@ -60,7 +61,10 @@ final class AttackSuiteRun {
     }
 
     CliExit call() throws IOException {
-        List<Entry> all = AttackFolder.load(folder, series.overrides(), only);
+        List<Entry> all;
+        try (ProgressLine progress = new ProgressLine(series.terminal())) {
+            all = AttackFolder.load(folder, series.overrides(), only, file -> progress.update(() -> "reading " + file));
+        }
         List<Entry> entries = current(all);
         entries.forEach(entry -> series.check(entry.scenario()));
         AttackRecord before = baseline == null ? null : AttackRecord.read(baseline);

@@ -80,6 +80,9 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
             return CliExit.HELD.code();
         }
         EarlyRefusal.check(scenario);
+        if (scenario.sweep() != null) {
+            terminal.err().println("this runs the scenario without its sweep; \"omerta sweep\" runs the points");
+        }
         List<String> arguments = spec.root().commandLine().getParseResult().originalArgs();
         SharedStudy study = SharedStudy.of(
                 scenario.name(), scenarioOptions.file().toString(), scenario, StudyPlan.of(List.of(scenario)));

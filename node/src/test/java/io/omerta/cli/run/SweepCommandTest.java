@@ -56,6 +56,13 @@ class SweepCommandTest {
     }
 
     @Test
+    void aRunSaysThatItLeavesTheSweepOut() {
+        Omerta.run(transcript.terminal(), "run", write(SWEEP).toString(), "--replications=1", "--out=" + folder);
+
+        assertTrue(transcript.err().contains("without its sweep"), transcript.err());
+    }
+
+    @Test
     void aSweepWritesATableAndChartsAndEndsWithZero() {
         assertEquals(0, sweep(SWEEP), transcript.err());
 

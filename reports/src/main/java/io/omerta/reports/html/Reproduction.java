@@ -7,6 +7,9 @@ import java.util.Map;
 
 /** The part of the page that lets a reader repeat the run: command, hashes, versions, and the scenario as it was run. */
 final class Reproduction {
+    /** A hundred thousand rows would be 19 MB, and take a browser seconds. */
+    private static final int MOST_REPLICATIONS = 1_000;
+
     private final RunResult result;
     private final RunResult.Manifest manifest;
     private final HtmlWriter html;
@@ -73,8 +76,14 @@ final class Reproduction {
     }
 
     private void replications() {
-        startTable("Trace of each replication", List.of("Replication", "Seed", "Events", "SHA-256"));
-        for (RunResult.ReplicationTrace trace : manifest.replicationTraces()) {
+        List<RunResult.ReplicationTrace> traces = manifest.replicationTraces();
+        startTable(
+                traces.size() <= MOST_REPLICATIONS
+                        ? "Trace of each replication"
+                        : "Traces of the first " + NumberText.count(MOST_REPLICATIONS)
+                                + " replications; manifest.json has all",
+                List.of("Replication", "Seed", "Events", "SHA-256"));
+        for (RunResult.ReplicationTrace trace : traces.subList(0, Math.min(traces.size(), MOST_REPLICATIONS))) {
             html.open("tr").element("th", Integer.toString(trace.index()), "scope", "row");
             html.open("td").element("code", Long.toString(trace.seed())).close();
             html.element("td", NumberText.count(trace.events()), "class", "number");

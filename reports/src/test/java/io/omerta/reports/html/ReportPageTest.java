@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,6 +119,15 @@ final class ReportPageTest {
                 .results()
                 .map(MatchResult::group)
                 .toList();
+    }
+
+    @Test
+    void thePageStopsGrowingWithTheReplications() {
+        String html = ReportPage.html(
+                SampleRun.interrupted(IntStream.range(0, 1_500).boxed().toList()), List.of());
+
+        assertTrue(html.contains("<th scope=\"row\">999</th>") && !html.contains("<th scope=\"row\">1000</th>"));
+        assertTrue(html.contains("replications; manifest.json has all"));
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Reads a folder of scenarios that each carry out an attack. */
@@ -56,9 +57,15 @@ public final class AttackFolder {
      *     level, or an attack that is wanted is not there
      */
     public static List<Entry> load(Path folder, List<String> overrides, List<String> only) {
+        return load(folder, overrides, only, file -> {});
+    }
+
+    /** The same for one who is told of each file before it is read. */
+    public static List<Entry> load(Path folder, List<String> overrides, List<String> only, Consumer<Path> reading) {
         List<Entry> entries = new ArrayList<>();
         Map<String, Path> known = new LinkedHashMap<>();
         for (Path file : files(folder)) {
+            reading.accept(file);
             Entry entry = load(file, overrides);
             Path same = known.putIfAbsent(entry.key(), file);
             if (same != null) {
