@@ -6,10 +6,7 @@ import io.omerta.sim.agents.llm.ChatPort.Caller;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +18,8 @@ final class Cassette {
     private final String name;
     private final Map<String, Recording> recordings = new TreeMap<>();
 
-    /** Keys of the questions that a model is being asked. */
-    private final Set<String> claimed = new TreeSet<>();
+    /** One for each question: it is paid for once and has one answer, and others need not wait for it. */
+    private final Map<String, Object> locks = new TreeMap<>();
 
     private final @Nullable Consumer<Recording> sink;
 
@@ -45,51 +42,36 @@ final class Cassette {
             Caller caller, ChatRequest request, @Nullable ChatPort model, Recording.Origin origin, Requests requests) {
         JsonNode canonical = request.canonical();
         String key = Recording.key(caller, canonical);
-        Recording known = knownOrClaimed(key);
         requests.begin();
-        if (known != null) {
-            while (requests.made() < known.requests()) {
-                requests.another(caller);
+        Recording known;
+        synchronized (lockOf(key)) {
+            known = known(key);
+            if (known == null) {
+                if (model == null || sink == null) {
+                    throw new UndecidedException(missing(caller, canonical));
+                }
+                ChatReply reply = model.ask(caller, request);
+                keep(new Recording(caller, origin, canonical, reply, requests.made()), sink);
+                return reply;
             }
-            return known.reply();
         }
-        try {
-            if (model == null || sink == null) {
-                throw new UndecidedException(missing(caller, canonical));
-            }
-            ChatReply reply = model.ask(caller, request);
-            keep(new Recording(caller, origin, canonical, reply, requests.made()), sink);
-            return reply;
-        } finally {
-            release(key);
+        while (requests.made() < known.requests()) {
+            requests.another(caller);
         }
+        return known.reply();
     }
 
-    /** The recording, or null for the one thread that is to ask for it: a question is paid for once, and has one answer. */
-    private synchronized @Nullable Recording knownOrClaimed(String key) {
-        while (claimed.contains(key)) {
-            try {
-                wait();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new CancellationException("interrupted while it waited for a language model");
-            }
-        }
-        Recording known = recordings.get(key);
-        if (known == null) {
-            claimed.add(key);
-        }
-        return known;
+    private synchronized Object lockOf(String key) {
+        return locks.computeIfAbsent(key, any -> new Object());
+    }
+
+    private synchronized @Nullable Recording known(String key) {
+        return recordings.get(key);
     }
 
     private synchronized void keep(Recording recording, Consumer<Recording> to) {
         recordings.put(recording.key(), recording);
         to.accept(recording);
-    }
-
-    private synchronized void release(String key) {
-        claimed.remove(key);
-        notifyAll();
     }
 
     private synchronized String missing(Caller caller, JsonNode request) {
