@@ -2,6 +2,9 @@ package io.omerta.cli.machine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.options.MachineDeskOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.StandardOutput;
+import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.PortPipe;
 import io.omerta.node.rent.RentException;
@@ -9,6 +12,8 @@ import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.service.NodeRefusedException;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +29,9 @@ import java.util.function.Consumer;
 public record MachineSsh(Path socket, String id, String key) {
     /** The exit code of {@code ssh} when its connection fails. */
     private static final int BROKEN = 255;
+
+    /** What a shell reports of a program that has written to a pipe without a reader. */
+    private static final int NOBODY_READS = 141;
 
     /** The end of a session may be heard of a moment after that of its connections. */
     private static final long NEWS_MILLIS = 500;
@@ -89,18 +97,27 @@ public record MachineSsh(Path socket, String id, String key) {
     }
 
     /**
-     * Runs {@code ssh} with this program's input and output; gives its exit code.
+     * Runs {@code ssh} with this program's input and output; gives its exit code. Says if the machine falls silent, and why it has
+     * ended if that has broken the connection.
      *
-     * @param say is told if the machine falls silent, and why it has ended if that has broken the connection
+     * @param terminal whether the machine's side gets one
      */
-    int run(boolean terminal, List<String> remote, Consumer<String> say) throws InterruptedException {
+    int run(boolean terminal, List<String> remote, Terminal here) throws InterruptedException {
+        Consumer<String> say = here.err()::println;
+        ProcessBuilder builder = new ProcessBuilder(command(terminal, remote)).inheritIO();
+        if (!terminal && !here.out().interactive()) {
+            // Left to itself, ssh drops without a word what a full file or a reader that has gone does not take.
+            builder.redirectOutput(ProcessBuilder.Redirect.PIPE);
+        }
         Process ssh;
         try {
-            ssh = new ProcessBuilder(command(terminal, remote)).inheritIO().start();
+            ssh = builder.start();
         } catch (IOException e) {
             throw new NodeRefusedException(
                     "ssh is not there; on Debian and Ubuntu \"apt-get install openssh-client\" brings it", e);
         }
+        Thread output = new Thread(() -> passOn(ssh, here.out().stream()), "output of ssh");
+        output.start();
         MachineSilence silence = new MachineSilence(id);
         while (!ssh.waitFor(LOOK_SECONDS, TimeUnit.SECONDS)) {
             try {
@@ -110,6 +127,10 @@ public record MachineSsh(Path socket, String id, String key) {
             } catch (IOException | RentException e) {
                 // A node that has stopped ends the connection too.
             }
+        }
+        output.join();
+        if (here.out().stream().checkError()) {
+            return StandardOutput.hasReader() ? NOBODY_READS : CliExit.INVALID_INPUT.code();
         }
         int exitCode = ssh.exitValue();
         if (exitCode == BROKEN) {
@@ -121,6 +142,22 @@ public record MachineSsh(Path socket, String id, String key) {
             }
         }
         return exitCode;
+    }
+
+    /** Until it ends; {@code ssh} is ended if it cannot be written. */
+    private static void passOn(Process ssh, PrintStream to) {
+        byte[] some = new byte[1 << 16];
+        try (InputStream from = ssh.getInputStream()) {
+            for (int count = from.read(some); count >= 0; count = from.read(some)) {
+                to.write(some, 0, count);
+                if (to.checkError()) {
+                    ssh.destroy();
+                    return;
+                }
+            }
+        } catch (IOException ended) {
+            // Its exit code tells that it was ended from outside.
+        }
     }
 
     /** Why one of the machines of a list does not run any more; nothing if it does. */

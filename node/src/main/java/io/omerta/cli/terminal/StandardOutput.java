@@ -43,7 +43,8 @@ public final class StandardOutput extends OutputStream {
         return failure == null || hasReader() ? null : failure;
     }
 
-    private static boolean hasReader() {
+    /** Whether it leads to another program. */
+    public static boolean hasReader() {
         try {
             int type = (Integer) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & TYPE;
             return type == PIPE || type == SOCKET;

@@ -18,6 +18,7 @@ import io.omerta.node.rent.PortPipe;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.wallet.Amount;
+import java.io.File;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -126,6 +127,37 @@ class MachineCommandsTest {
             assertEquals(List.of(here), below(here));
         } finally {
             copy.destroyForcibly();
+        }
+    }
+
+    private ProcessBuilder executing(String command) {
+        List<String> words = new ArrayList<>(ThisProgram.words());
+        words.addAll(List.of("machine", "exec", "--data", "" + consumer.root(), id, "--", command));
+        return new ProcessBuilder(words);
+    }
+
+    @Test
+    void outputThatAFullDiskDoesNotTakeIsNoSuccess() throws Exception {
+        Process exec = executing("seq 3").redirectOutput(new File("/dev/full")).start();
+
+        String said = new String(exec.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertEquals(3, exec.waitFor(), said);
+        assertTrue(said.contains("the output is cut off"), said);
+    }
+
+    @Test
+    void aCommandWithoutEndEndsWhenNobodyReadsOn() throws Exception {
+        Process exec = executing("yes").start();
+        try {
+            assertEquals('y', exec.getInputStream().read());
+
+            exec.getInputStream().close();
+
+            assertTrue(exec.waitFor(2, TimeUnit.MINUTES));
+            assertEquals(141, exec.exitValue());
+        } finally {
+            exec.destroy();
         }
     }
 
