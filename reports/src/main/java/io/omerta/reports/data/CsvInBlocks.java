@@ -3,6 +3,7 @@ package io.omerta.reports.data;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -17,7 +18,9 @@ import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
+import java.util.zip.CheckedOutputStream;
 import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
 
 /**
  * Writes a compressed table whose rows are made, and compressed, by several threads. Each block ends on a byte and refers to no
@@ -31,10 +34,11 @@ public final class CsvInBlocks {
     private static final byte[] EMPTY_LAST_BLOCK = {3, 0};
 
     private final OutputStream file;
-    private final CRC32 checksum = new CRC32();
+    private int checksum;
     private long length;
 
-    private record Block(CsvRows rows, ByteArrayOutputStream compressed) {}
+    /** Checksum and length are those of its text. */
+    private record Block(ByteArrayOutputStream compressed, int checksum, long length) {}
 
     private CsvInBlocks(OutputStream file) {
         this.file = file;
@@ -73,22 +77,22 @@ public final class CsvInBlocks {
     }
 
     private static Block block(List<String> columns, Consumer<CsvRows> content) {
-        CsvRows rows = new CsvRows(columns.size());
-        content.accept(rows);
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         Deflater deflater = new Deflater(CsvWriter.LEVEL, true);
         try {
-            deflater.setInput(rows.unmoved());
-            byte[] some = new byte[1 << 14];
-            int count;
-            do {
-                count = deflater.deflate(some, 0, some.length, Deflater.SYNC_FLUSH);
-                compressed.write(some, 0, count);
-            } while (count == some.length);
+            // Not closed: that would mark the block as the last.
+            CheckedOutputStream text =
+                    new CheckedOutputStream(new DeflaterOutputStream(compressed, deflater, 1 << 14, true), new CRC32());
+            CsvRows rows = new CsvRows(columns.size(), text);
+            content.accept(rows);
+            rows.flush();
+            text.flush();
+            return new Block(compressed, (int) text.getChecksum().getValue(), deflater.getBytesRead());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("memory can always be written to", impossible);
         } finally {
             deflater.end();
         }
-        return new Block(rows, compressed);
     }
 
     /** Fails as the block has failed. */
@@ -104,8 +108,8 @@ public final class CsvInBlocks {
     }
 
     private void append(Block block) throws IOException {
-        checksum.update(block.rows().unmoved());
-        length += block.rows().size();
+        checksum = Crc32s.joined(checksum, block.checksum(), block.length());
+        length += block.length();
         block.compressed().writeTo(file);
     }
 
@@ -113,7 +117,7 @@ public final class CsvInBlocks {
         file.write(EMPTY_LAST_BLOCK);
         file.write(ByteBuffer.allocate(2 * Integer.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt((int) checksum.getValue())
+                .putInt(checksum)
                 .putInt((int) length)
                 .array());
     }

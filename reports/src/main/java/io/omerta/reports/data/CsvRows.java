@@ -2,22 +2,25 @@ package io.omerta.reports.data;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Rows of CSV in memory, as UTF-8: quoted as RFC 4180 says, lines ended by CR LF. A value that was not observed is an empty field,
+ * Rows of CSV on their way into a stream, as UTF-8: quoted as RFC 4180 says, lines ended by CR LF. A value that was not observed is an empty field,
  * which R and pandas read as missing. A text that a spreadsheet would compute gets an apostrophe before it. A row ends with its
- * last column.
+ * last column. A failure of the stream is an {@link UncheckedIOException}.
  */
 public final class CsvRows {
     private static final String FORMULA_SIGNS = "=+-@\t\r";
     private static final Pattern SIGNED_QUANTITY =
             Pattern.compile("[+-](Infinity|[0-9.]+([eE][+-]?[0-9]+)?)( ?[\\p{L}%/]+)?");
     private static final int REMEMBERED_BITS = 12;
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private final OutputStream stream;
 
     /** The texts of the last row, as given and as written: most of them stand in the next one too. */
     private final String[] above;
@@ -32,7 +35,8 @@ public final class CsvRows {
     private int size;
     private int column;
 
-    CsvRows(int columns) {
+    CsvRows(int columns, OutputStream stream) {
+        this.stream = stream;
         above = new String[columns];
         written = new byte[columns][];
     }
@@ -59,7 +63,7 @@ public final class CsvRows {
     /** Adds a field as {@link CsvWriter#number} writes it. */
     public CsvRows number(double value) {
         long bits = Double.doubleToRawLongBits(value);
-        int place = (int) (bits * 0x9E3779B97F4A7C15L >>> (Long.SIZE - REMEMBERED_BITS));
+        int place = (int) ((bits * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - REMEMBERED_BITS));
         if (numbers[place] != bits || digits[place] == null) {
             numbers[place] = bits;
             digits[place] = CsvWriter.number(value).getBytes(StandardCharsets.UTF_8);
@@ -81,22 +85,19 @@ public final class CsvRows {
             bytes[size++] = '\n';
             column = 0;
         }
+        if (size >= BUFFER_BYTES) {
+            flush();
+        }
         return this;
     }
 
-    /** Bytes that have not been moved out. */
-    int size() {
-        return size;
-    }
-
-    /** Those bytes, until more are added. */
-    ByteBuffer unmoved() {
-        return ByteBuffer.wrap(bytes, 0, size);
-    }
-
     /** Writes what has been added since the last time. */
-    void moveTo(OutputStream stream) throws IOException {
-        stream.write(bytes, 0, size);
+    void flush() {
+        try {
+            stream.write(bytes, 0, size);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         size = 0;
     }
 

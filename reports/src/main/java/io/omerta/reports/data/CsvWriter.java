@@ -3,6 +3,7 @@ package io.omerta.reports.data;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,10 +20,10 @@ public final class CsvWriter implements Closeable {
     private final CsvRows rows;
 
     /** Writes the columns' names as the first row. */
-    CsvWriter(OutputStream stream, List<String> columns) {
+    CsvWriter(OutputStream stream, List<String> columns) throws IOException {
         this.stream = stream;
-        this.rows = new CsvRows(columns.size());
-        rows.row(columns);
+        this.rows = new CsvRows(columns.size(), stream);
+        row(columns);
     }
 
     /** Makes a file, or replaces it; compressed if its name ends with ".gz", which R and pandas read as it is. */
@@ -33,9 +34,10 @@ public final class CsvWriter implements Closeable {
 
     /** Adds a row with a field for each column. */
     public void row(List<String> fields) throws IOException {
-        rows.row(fields);
-        if (rows.size() >= BUFFER_BYTES) {
-            rows.moveTo(stream);
+        try {
+            rows.row(fields);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 
@@ -47,7 +49,9 @@ public final class CsvWriter implements Closeable {
     @Override
     public void close() throws IOException {
         try (stream) {
-            rows.moveTo(stream);
+            rows.flush();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 
