@@ -2,9 +2,9 @@ package io.omerta.cli;
 
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.StandardOutput;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.InvalidConfigException;
-import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.store.JournalException;
@@ -61,7 +61,7 @@ final class Failures {
 
     /** A command has ended with {@code code}, but not all that it printed has arrived. That is no success. */
     int lostOutput(IOException loss, int code) {
-        print("the output is cut off: " + FileTrouble.reason(loss) + "; make room, or send it elsewhere");
+        print(StandardOutput.cutOff(loss));
         return code == CliExit.HELD.code() ? CliExit.INVALID_INPUT.code() : code;
     }
 

@@ -13,11 +13,12 @@ import io.omerta.node.service.NodeRefusedException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -116,8 +117,8 @@ public record MachineSsh(Path socket, String id, String key) {
             throw new NodeRefusedException(
                     "ssh is not there; on Debian and Ubuntu \"apt-get install openssh-client\" brings it", e);
         }
-        Thread output = new Thread(() -> passOn(ssh, here.out().stream()), "output of ssh");
-        output.start();
+        CompletableFuture<Optional<IOException>> output =
+                CompletableFuture.supplyAsync(() -> passOn(ssh), work -> new Thread(work, "output of ssh").start());
         MachineSilence silence = new MachineSilence(id);
         while (!ssh.waitFor(LOOK_SECONDS, TimeUnit.SECONDS)) {
             try {
@@ -128,9 +129,13 @@ public record MachineSsh(Path socket, String id, String key) {
                 // A node that has stopped ends the connection too.
             }
         }
-        output.join();
-        if (here.out().stream().checkError()) {
-            return StandardOutput.hasReader() ? NOBODY_READS : CliExit.INVALID_INPUT.code();
+        Optional<IOException> lost = output.join();
+        if (lost.isPresent() && StandardOutput.hasReader()) {
+            return NOBODY_READS;
+        }
+        if (lost.isPresent()) {
+            say.accept("error: " + StandardOutput.cutOff(lost.get()));
+            return CliExit.INVALID_INPUT.code();
         }
         int exitCode = ssh.exitValue();
         if (exitCode == BROKEN) {
@@ -144,19 +149,16 @@ public record MachineSsh(Path socket, String id, String key) {
         return exitCode;
     }
 
-    /** Until it ends; {@code ssh} is ended if it cannot be written. */
-    private static void passOn(Process ssh, PrintStream to) {
-        byte[] some = new byte[1 << 16];
+    /** Until it ends; {@code ssh} is ended if it cannot be written. Gives why not. */
+    private static Optional<IOException> passOn(Process ssh) {
         try (InputStream from = ssh.getInputStream()) {
-            for (int count = from.read(some); count >= 0; count = from.read(some)) {
-                to.write(some, 0, count);
-                if (to.checkError()) {
-                    ssh.destroy();
-                    return;
-                }
-            }
-        } catch (IOException ended) {
-            // Its exit code tells that it was ended from outside.
+            StandardOutput.copy(from);
+            return Optional.empty();
+        } catch (ClosedChannelException ending) {
+            return Optional.empty(); // this program is ended from outside
+        } catch (IOException lost) {
+            ssh.destroy();
+            return Optional.of(lost);
         }
     }
 

@@ -147,6 +147,18 @@ class MachineCommandsTest {
     }
 
     @Test
+    void aLateReaderOfOutputAndErrorsTogetherGetsAll() throws Exception {
+        Process exec =
+                executing("head -c 1000000 /dev/zero").redirectErrorStream(true).start();
+        assertEquals(0, exec.getInputStream().read());
+
+        assertFalse(exec.waitFor(2, TimeUnit.SECONDS));
+
+        assertEquals(999_999, exec.getInputStream().readAllBytes().length);
+        assertEquals(0, exec.waitFor());
+    }
+
+    @Test
     void aCommandWithoutEndEndsWhenNobodyReadsOn() throws Exception {
         Process exec = executing("yes").start();
         try {
