@@ -30,6 +30,9 @@ public final class CsvInBlocks {
     /** Enough that the compressor's fresh start does not count. */
     private static final int SOURCES_OF_A_BLOCK = 8;
 
+    /** Of compression. The usual level makes series a seventh smaller, and takes twice as long. */
+    private static final int LEVEL = 3;
+
     private static final byte[] HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff};
     private static final byte[] EMPTY_LAST_BLOCK = {3, 0};
 
@@ -78,7 +81,7 @@ public final class CsvInBlocks {
 
     private static Block block(List<String> columns, Consumer<CsvRows> content) {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-        Deflater deflater = new Deflater(CsvWriter.LEVEL, true);
+        Deflater deflater = new Deflater(LEVEL, true);
         try {
             // Not closed: that would mark the block as the last.
             CheckedOutputStream text =

@@ -7,15 +7,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.zip.GZIPOutputStream;
 
 /** Writes {@link CsvRows} one after another, as they come. */
 public final class CsvWriter implements Closeable {
-    /** Of compression. The usual level makes series a seventh smaller, and takes twice as long. */
-    static final int LEVEL = 3;
-
-    private static final int BUFFER_BYTES = 1 << 16;
-
     private final OutputStream stream;
     private final CsvRows rows;
 
@@ -26,10 +20,9 @@ public final class CsvWriter implements Closeable {
         row(columns);
     }
 
-    /** Makes a file, or replaces it; compressed if its name ends with ".gz", which R and pandas read as it is. */
+    /** Makes a file, or replaces it; {@link CsvInBlocks} writes compressed ones. */
     public static CsvWriter create(Path file, List<String> columns) throws IOException {
-        OutputStream stream = Files.newOutputStream(file);
-        return new CsvWriter(file.toString().endsWith(".gz") ? new QuickGzip(stream) : stream, columns);
+        return new CsvWriter(Files.newOutputStream(file), columns);
     }
 
     /** Adds a row with a field for each column. */
@@ -52,13 +45,6 @@ public final class CsvWriter implements Closeable {
             rows.flush();
         } catch (UncheckedIOException e) {
             throw e.getCause();
-        }
-    }
-
-    private static final class QuickGzip extends GZIPOutputStream {
-        QuickGzip(OutputStream stream) throws IOException {
-            super(stream, BUFFER_BYTES);
-            def.setLevel(LEVEL);
         }
     }
 }

@@ -44,12 +44,14 @@ final class ReplicationTables {
         sources.forEach(source ->
                 source.found().records().forEach(records -> tables.putIfAbsent(records.name(), records.columns())));
         for (Map.Entry<String, List<String>> table : tables.entrySet()) {
-            try (CsvWriter file =
-                    CsvWriter.create(directory.resolve(table.getKey() + ENDING), joined(ORIGIN, table.getValue()))) {
-                for (Source source : sources) {
-                    write(file, table.getKey(), source);
-                }
-            }
+            CsvInBlocks.write(
+                    directory.resolve(table.getKey() + ENDING),
+                    joined(ORIGIN, table.getValue()),
+                    sources,
+                    (source, rows) -> source.found().records().stream()
+                            .filter(records -> records.name().equals(table.getKey()))
+                            .forEach(records -> write(rows, source.origin(), records)),
+                    threads);
         }
     }
 
@@ -66,15 +68,7 @@ final class ReplicationTables {
         }
     }
 
-    private static void write(CsvWriter table, String name, Source source) throws IOException {
-        for (Records records : source.found().records()) {
-            if (records.name().equals(name)) {
-                write(table, source.origin(), records);
-            }
-        }
-    }
-
-    private static void write(CsvWriter table, List<String> origin, Records records) throws IOException {
+    private static void write(CsvRows table, List<String> origin, Records records) {
         for (double[] row : records.rows()) {
             List<String> cells = new ArrayList<>(origin);
             for (double value : row) {
