@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -15,7 +14,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -58,32 +56,16 @@ public final class AdminSocket implements Closeable {
     /**
      * Begins to answer.
      *
-     * @param file whose folder is made for its owner alone; whoever calls this owns the node, so that an old socket is a
-     *     dead one's
+     * @param file see {@link OwnersSocket#open}
      */
     public static AdminSocket open(Path file, Handler handler) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
-        Files.createDirectories(folder);
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-        Files.deleteIfExists(file);
-        ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-        try (ShortPath path = new ShortPath(file)) {
-            server.bind(UnixDomainSocketAddress.of(path.get()));
-        }
-        AdminSocket socket = new AdminSocket(file, server, handler);
+        AdminSocket socket = new AdminSocket(file, OwnersSocket.open(file), handler);
         socket.threads.execute(socket::accept);
         return socket;
     }
 
     private void accept() {
-        while (server.isOpen()) {
-            try {
-                SocketChannel client = server.accept();
-                threads.execute(() -> serve(client));
-            } catch (IOException closed) {
-                return;
-            }
-        }
+        OwnersSocket.acceptAll(server, client -> threads.execute(() -> serve(client)));
     }
 
     private void serve(SocketChannel client) {

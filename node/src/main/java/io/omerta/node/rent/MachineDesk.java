@@ -3,12 +3,10 @@ package io.omerta.node.rent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.ops.ShortPath;
+import io.omerta.node.ops.OwnersSocket;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
@@ -16,7 +14,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
@@ -83,17 +80,10 @@ public final class MachineDesk implements Closeable {
     /**
      * Whoever asks from now on waits until the desk {@link #serves}.
      *
-     * @param file whose folder is made for its owner alone; an old socket is a dead node's
+     * @param file see {@link OwnersSocket#open}
      */
     static MachineDesk open(Path file) throws IOException {
-        Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-        Files.deleteIfExists(file);
-        ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-        try (ShortPath path = new ShortPath(file)) {
-            server.bind(UnixDomainSocketAddress.of(path.get()));
-        }
-        return new MachineDesk(file, server);
+        return new MachineDesk(file, OwnersSocket.open(file));
     }
 
     void serves(Handler handler) {
@@ -101,18 +91,13 @@ public final class MachineDesk implements Closeable {
     }
 
     private void accept(Handler handler) {
-        while (server.isOpen()) {
+        OwnersSocket.acceptAll(server, client -> {
             try {
-                SocketChannel client = server.accept();
-                try {
-                    threads.execute(() -> serve(client, handler));
-                } catch (RejectedExecutionException tooMany) {
-                    client.close();
-                }
-            } catch (IOException closed) {
-                return;
+                threads.execute(() -> serve(client, handler));
+            } catch (RejectedExecutionException tooMany) {
+                closeQuietly(client);
             }
-        }
+        });
     }
 
     private static void serve(SocketChannel channel, Handler handler) {
