@@ -1,6 +1,5 @@
 package io.omerta.node.egress;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -10,53 +9,59 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
-import io.netty.channel.socket.nio.NioDatagramChannel;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 
-/** A socket for each port from which a machine sends datagrams. */
+/**
+ * A socket for each port from which a machine sends datagrams. Nobody says when a port or a partner is done with, so those that
+ * were quiet for longest give way to new ones.
+ */
 final class Datagrams {
     /** Takes what comes back. */
     interface Back {
         void received(int machinePort, int address, int port, ByteBuffer content);
     }
 
+    static final int SOCKETS_MAX = 256;
+    static final int PARTNERS_MAX = 1_024;
     private static final long IDLE_NANOS = 120_000_000_000L;
-    private static final int SOCKETS_MAX = 256;
-    private static final int PARTNERS_MAX = 1_024;
     private static final int DATAGRAM_BYTES_MAX = 65_507;
 
     private final class Association extends SimpleChannelInboundHandler<DatagramPacket> {
         final int machinePort;
-        final Set<InetSocketAddress> partners = new HashSet<>();
+        /** Each with the address by which the machine knows it. */
+        final Map<InetSocketAddress, Integer> partners = inOrderOfUse();
+
         final Channel channel;
         long usedAt;
 
-        Association(int machinePort) {
+        Association(int machinePort, Channel channel) {
             this.machinePort = machinePort;
-            // An unconnected datagram socket is bound at once.
-            this.channel = new Bootstrap()
-                    .group(loop)
-                    .channel(NioDatagramChannel.class)
-                    .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(DATAGRAM_BYTES_MAX))
-                    .handler(this)
-                    .bind(new InetSocketAddress("0.0.0.0", 0))
-                    .channel();
+            this.channel = channel;
+        }
+
+        void send(int address, InetSocketAddress to, ByteBuffer content) {
+            usedAt = System.nanoTime();
+            partners.put(to, address);
+            if (partners.size() > PARTNERS_MAX) {
+                partners.remove(partners.keySet().iterator().next());
+            }
+            if (channel.isWritable()) {
+                ChannelFuture unused = channel.writeAndFlush(new DatagramPacket(Unpooled.copiedBuffer(content), to));
+            }
         }
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
             // Only from where the machine has sent something: nobody else knows of it.
-            if (partners.contains(packet.sender())) {
+            Integer address = partners.get(packet.sender());
+            if (address != null && equals(associations.get(machinePort))) {
                 usedAt = System.nanoTime();
                 back.received(
                         machinePort,
-                        Addressing.number(packet.sender().getAddress().getAddress()),
+                        address,
                         packet.sender().getPort(),
                         packet.content().nioBuffer());
             }
@@ -69,49 +74,65 @@ final class Datagrams {
     }
 
     private final EventLoop loop;
+    private final Sockets sockets;
     private final Back back;
-    private final Map<Integer, Association> associations = new HashMap<>();
+    private final Map<Integer, Association> associations = inOrderOfUse();
 
-    Datagrams(EventLoop loop, Back back) {
+    Datagrams(EventLoop loop, Sockets sockets, Back back) {
         this.loop = loop;
+        this.sockets = sockets;
         this.back = back;
     }
 
-    void send(int machinePort, int address, int port, ByteBuffer content) {
-        long now = System.nanoTime();
-        Association association = associations.get(machinePort);
-        if (association == null) {
-            forgetIdle(now);
-            if (associations.size() >= SOCKETS_MAX) {
-                return;
-            }
-            association = new Association(machinePort);
-            associations.put(machinePort, association);
-        }
-        association.usedAt = now;
-        InetSocketAddress to = new InetSocketAddress(Addressing.address(address), port);
-        boolean hasRoom = association.partners.size() < PARTNERS_MAX || association.partners.contains(to);
-        if (hasRoom && (association.channel.isWritable() || !association.channel.isActive())) {
-            association.partners.add(to);
-            ChannelFuture unused =
-                    association.channel.writeAndFlush(new DatagramPacket(Unpooled.copiedBuffer(content), to));
-        }
+    private static <K, V> Map<K, V> inOrderOfUse() {
+        return new LinkedHashMap<>(16, 0.75f, true);
     }
 
-    private void forgetIdle(long now) {
-        for (Iterator<Association> i = associations.values().iterator(); i.hasNext(); ) {
-            Association association = i.next();
-            if (now - association.usedAt > IDLE_NANOS) {
-                ChannelFuture unused = association.channel.close();
-                i.remove();
+    /**
+     * Sends a datagram; gives false if there is no socket for it.
+     *
+     * @param address by which the machine knows the place {@code to}
+     */
+    boolean send(int machinePort, int address, InetSocketAddress to, ByteBuffer content) {
+        Association association = associations.get(machinePort);
+        if (association == null) {
+            Channel channel = associations.size() < SOCKETS_MAX ? sockets.forDatagrams() : null;
+            if (channel == null && !associations.isEmpty()) {
+                forget(quietest());
+                channel = sockets.forDatagrams();
             }
+            if (channel == null) {
+                return false;
+            }
+            association = new Association(machinePort, channel);
+            associations.put(machinePort, association);
+            channel.config()
+                    .setOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(DATAGRAM_BYTES_MAX));
+            channel.pipeline().addLast(association);
+            ChannelFuture unused = loop.register(channel);
+        }
+        association.send(address, to, content);
+        return true;
+    }
+
+    private Association quietest() {
+        return associations.values().iterator().next();
+    }
+
+    private void forget(Association association) {
+        associations.remove(association.machinePort);
+        ChannelFuture unused = association.channel.close();
+    }
+
+    void forgetIdle(long now) {
+        while (!associations.isEmpty() && now - quietest().usedAt > IDLE_NANOS) {
+            forget(quietest());
         }
     }
 
     void close() {
-        associations.values().forEach(association -> {
-            ChannelFuture unused = association.channel.close();
-        });
-        associations.clear();
+        while (!associations.isEmpty()) {
+            forget(quietest());
+        }
     }
 }

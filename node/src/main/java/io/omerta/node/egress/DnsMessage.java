@@ -27,6 +27,10 @@ record DnsMessage(int id, String name, int type, ByteBuffer section) {
 
     private static final int HEADER_BYTES = 12;
     private static final int INTERNET = 1;
+    private static final int CUT_OFF = 0x0200;
+    /** What every program takes. */
+    private static final int DATAGRAM_BYTES_MAX = 512;
+
     private static final int LABEL_MAX = 63;
     private static final int NAME_MAX = 253;
     private static final int ANSWERS_MAX = 16;
@@ -97,8 +101,31 @@ record DnsMessage(int id, String name, int type, ByteBuffer section) {
         return answer.flip();
     }
 
-    /** A question for the addresses of a name. */
-    static byte[] question(String name) {
+    /** The answer that a server gave to the same question, which was put in other letters and under another number. */
+    ByteBuffer answerAs(byte[] other) {
+        return ByteBuffer.wrap(other).putShort(0, (short) id).put(HEADER_BYTES, section, 0, section.remaining());
+    }
+
+    /** An answer as it may go into a datagram: one that is too long says so instead, and is asked for through a connection. */
+    ByteBuffer forDatagram(ByteBuffer answer) {
+        return answer.remaining() <= DATAGRAM_BYTES_MAX ? answer : answer(CUT_OFF | OK, List.of());
+    }
+
+    /** A message as it goes through a connection. */
+    static ByteBuffer withLength(ByteBuffer message) {
+        return ByteBuffer.allocate(Short.BYTES + message.remaining())
+                .putShort((short) message.remaining())
+                .put(message)
+                .flip();
+    }
+
+    /** Whether an answer says that it was too long for a datagram. */
+    static boolean isCutOff(byte[] answer) {
+        return (ByteBuffer.wrap(answer).getShort(2) & CUT_OFF) != 0;
+    }
+
+    /** A question for the records of a name. */
+    static byte[] question(String name, int type) {
         ByteBuffer question = ByteBuffer.allocate(HEADER_BYTES + name.length() + 6)
                 .putShort((short) RANDOM.nextInt())
                 .putShort((short) 0x0100)
@@ -107,7 +134,7 @@ record DnsMessage(int id, String name, int type, ByteBuffer section) {
         for (String label : name.split("\\.", -1)) {
             question.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
         }
-        question.put((byte) 0).putShort((short) ADDRESS).putShort((short) INTERNET);
+        question.put((byte) 0).putShort((short) type).putShort((short) INTERNET);
         return question.array();
     }
 

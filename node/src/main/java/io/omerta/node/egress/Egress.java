@@ -2,12 +2,14 @@ package io.omerta.node.egress;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.omerta.node.guest.Addresses;
 import io.omerta.node.stream.Reason;
@@ -17,9 +19,7 @@ import io.omerta.node.stream.Tunnel;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -27,10 +27,8 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +45,6 @@ public final class Egress implements Tunnels.Worker {
     }
 
     private static final int CONNECT_MILLIS = 30_000;
-    private static final int NAMES_PORT = 53;
 
     /** A socket outlasts its stream until it has written the rest. */
     private static final int SOCKETS_MAX = Tunnel.STREAMS_MAX + 128;
@@ -59,13 +56,13 @@ public final class Egress implements Tunnels.Worker {
 
     private static final long HEAR_AGAIN_MILLIS = 100;
 
-    /** By this name the machine finds the consumer's own computer. */
-    private static final String CONSUMER_NAME = "consumer";
+    /** Stands among the refused places. */
+    private static final String NO_SOCKET = "more sockets than this node may open (ulimit -n)";
 
     private final EventLoop loop;
     private final EgressRules rules;
-    private final Names names;
-    private final Executor lookups;
+    private final NameService names;
+    private final Sockets sockets;
     private final Pulse pulse;
     private final Tunnels.Line line;
     private final Datagrams datagrams;
@@ -82,21 +79,22 @@ public final class Egress implements Tunnels.Worker {
 
     private record Calling(DuplexChannel channel, Runnable opened, Runnable whole, Consumer<Reason> failed) {}
 
-    private Egress(
+    Egress(
             Tunnels tunnels,
             Hash session,
             PeerId provider,
             EgressRules rules,
             Names names,
             Executor lookups,
+            Sockets sockets,
             Pulse pulse) {
         this.loop = tunnels.loop();
         this.rules = rules;
-        this.names = names;
-        this.lookups = lookups;
+        this.names = new NameService(loop, rules, names, lookups, this::refuse);
+        this.sockets = sockets;
         this.pulse = pulse;
         this.line = tunnels.open(session, provider, false, this);
-        this.datagrams = new Datagrams(loop, this::back);
+        this.datagrams = new Datagrams(loop, sockets, this::back);
     }
 
     /**
@@ -112,13 +110,14 @@ public final class Egress implements Tunnels.Worker {
             Names names,
             Executor lookups,
             Pulse pulse) {
-        return new Egress(tunnels, session, provider, rules, names, lookups, pulse);
+        return new Egress(tunnels, session, provider, rules, names, lookups, Sockets.OF_PROCESS, pulse);
     }
 
     /** Lets the machine and its neighbours reach each other. */
     public void join(PrivateNetwork theirNetwork, int ownNumber) {
         network = theirNetwork;
         number = ownNumber;
+        names.join(theirNetwork);
         theirNetwork.add(ownNumber, this);
     }
 
@@ -144,11 +143,20 @@ public final class Egress implements Tunnels.Worker {
         return new LinkedHashMap<>(refusals);
     }
 
-    private void refuse(int address, int port) {
-        String where = Addressing.text(address) + ":" + port;
-        if (refusals.size() < REFUSALS_MAX || refusals.containsKey(where)) {
+    private void refuse(String where) {
+        if (refusals.size() < REFUSALS_MAX || refusals.containsKey(where) || where.equals(NO_SOCKET)) {
             refusals.merge(where, 1L, Long::sum);
         }
+    }
+
+    /** Where a place of the machine is for this computer; null, and noted, if the machine may not go there. */
+    private @Nullable InetSocketAddress allowed(int address, int port) {
+        boolean local = address == Addresses.CONSUMER;
+        if (local ? rules.allowsLocal(port) : rules.allows(address, port)) {
+            return new InetSocketAddress(local ? NetUtil.LOCALHOST4 : Addressing.address(address), port);
+        }
+        refuse(Addressing.text(address) + ":" + port);
+        return null;
     }
 
     @Override
@@ -156,36 +164,42 @@ public final class Egress implements Tunnels.Worker {
         Target target = stream.target();
         if (network != null && PrivateNetwork.covers(target.address())) {
             askNeighbour(stream);
-            return;
-        }
-        if (startData != null && target.address() == Addresses.ROUTER && target.port() == StartData.PORT) {
-            stream.accept();
-            pumps.put(stream, new StartDataPump(stream, startData));
-            line.touch();
-            return;
-        }
-        boolean local = target.address() == Addresses.CONSUMER;
-        if (local ? !rules.allowsLocal(target.port()) : !rules.allows(target.address(), target.port())) {
-            refuse(target.address(), target.port());
-            stream.reset(Reason.FORBIDDEN);
-            return;
-        }
-        if (pumps.size() + connecting.size() >= SOCKETS_MAX) {
-            stream.reset(Reason.TOO_MANY);
+        } else if (startData != null && target.address() == Addresses.ROUTER && target.port() == StartData.PORT) {
+            answerHere(stream, new StartDataPump(stream, startData));
+        } else if (target.address() == Addresses.NAMES && target.port() == NameService.PORT) {
+            answerHere(stream, new NamesPump(stream, names, line::touch));
         } else {
-            connect(stream, local ? InetAddress.getLoopbackAddress() : Addressing.address(target.address()));
+            connect(stream, target);
         }
     }
 
-    private void connect(Stream stream, InetAddress to) {
+    private void answerHere(Stream stream, Pump pump) {
+        stream.accept();
+        pumps.put(stream, pump);
+        line.touch();
+    }
+
+    private void connect(Stream stream, Target target) {
+        InetSocketAddress to = allowed(target.address(), target.port());
+        if (to == null || pumps.size() + connecting.size() >= SOCKETS_MAX) {
+            stream.reset(to == null ? Reason.FORBIDDEN : Reason.TOO_MANY);
+            return;
+        }
+        NioSocketChannel socket = sockets.forConnection();
+        if (socket == null) {
+            refuse(NO_SOCKET);
+            stream.reset(Reason.TOO_MANY);
+            return;
+        }
+        ChannelFactory<NioSocketChannel> made = () -> socket;
         ChannelFuture attempt = new Bootstrap()
                 .group(loop)
-                .channel(NioSocketChannel.class)
+                .channelFactory(made)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .handler(new ChannelInboundHandlerAdapter())
-                .connect(new InetSocketAddress(to, stream.target().port()));
+                .connect(to);
         connecting.put(stream, attempt.channel());
         attempt.addListener((ChannelFuture connected) -> {
             connecting.remove(stream);
@@ -201,7 +215,7 @@ public final class Egress implements Tunnels.Worker {
 
     private void askNeighbour(Stream stream) {
         Egress neighbour = neighbour(stream.target().address());
-        Stream called = neighbour == null
+        Stream called = neighbour == null || !neighbour.line.tunnel.hasSpareStream()
                 ? null
                 : neighbour.line.tunnel.open(
                         new Target(Addresses.MACHINE + number, stream.target().port()), System.nanoTime());
@@ -324,82 +338,32 @@ public final class Egress implements Tunnels.Worker {
     @Override
     public void settle(long now) {
         pumps.values().removeIf(Pump::isOver);
+        datagrams.forgetIdle(now);
     }
 
     @Override
     public void datagram(int machinePort, int address, int port, ByteBuffer content) {
-        if (address == Addresses.NAMES && port == NAMES_PORT) {
-            lookUp(machinePort, content);
+        if (address == Addresses.NAMES && port == NameService.PORT) {
+            DnsMessage question = DnsMessage.read(content);
+            if (question != null) {
+                names.answer(question, answer -> back(machinePort, address, port, question.forDatagram(answer)));
+            }
         } else if (network != null && PrivateNetwork.covers(address)) {
             Egress neighbour = neighbour(address);
             if (neighbour != null) {
                 neighbour.back(port, Addresses.MACHINE + number, machinePort, content);
             }
-        } else if (rules.allows(address, port)) {
-            datagrams.send(machinePort, address, port, content);
         } else {
-            refuse(address, port);
+            InetSocketAddress to = allowed(address, port);
+            if (to != null && !datagrams.send(machinePort, address, to, content)) {
+                refuse(NO_SOCKET);
+            }
         }
     }
 
     private void back(int machinePort, int address, int port, ByteBuffer content) {
         line.tunnel.sendDatagram(machinePort, address, port, content, System.nanoTime());
         line.touch();
-    }
-
-    private void lookUp(int machinePort, ByteBuffer content) {
-        DnsMessage question = DnsMessage.read(content);
-        if (question == null) {
-            return;
-        }
-        if (question.name().equals(CONSUMER_NAME)) {
-            boolean asked = question.type() == DnsMessage.ADDRESS;
-            answer(machinePort, question, DnsMessage.OK, asked ? List.of(Addresses.CONSUMER) : List.of());
-        } else if (network != null && PrivateNetwork.covers(question.name())) {
-            int address = network.lookUp(question.name());
-            boolean asked = question.type() == DnsMessage.ADDRESS;
-            int code = address == 0 ? DnsMessage.NO_SUCH_NAME : DnsMessage.OK;
-            answer(machinePort, question, code, address != 0 && asked ? List.of(address) : List.of());
-        } else if (!rules.allowsName(question.name())) {
-            refuse(question.name());
-            answer(machinePort, question, DnsMessage.REFUSED, List.of());
-        } else if (question.type() != DnsMessage.ADDRESS) {
-            answer(machinePort, question, DnsMessage.OK, List.of()); // the machine's network has nothing else
-        } else {
-            try {
-                lookups.execute(() -> {
-                    @Nullable List<Integer> found = found(question.name());
-                    loop.execute(() -> {
-                        List<Integer> addresses = found == null ? List.of() : found;
-                        rules.learn(question.name(), addresses);
-                        int code = found == null
-                                ? DnsMessage.FAILED
-                                : found.isEmpty() ? DnsMessage.NO_SUCH_NAME : DnsMessage.OK;
-                        answer(machinePort, question, code, addresses);
-                    });
-                });
-            } catch (RejectedExecutionException busy) {
-                answer(machinePort, question, DnsMessage.FAILED, List.of());
-            }
-        }
-    }
-
-    private void refuse(String name) {
-        if (refusals.size() < REFUSALS_MAX || refusals.containsKey(name)) {
-            refusals.merge(name, 1L, Long::sum);
-        }
-    }
-
-    private @Nullable List<Integer> found(String name) {
-        try {
-            return names.lookUp(name);
-        } catch (IOException | RuntimeException failed) {
-            return null;
-        }
-    }
-
-    private void answer(int machinePort, DnsMessage question, int code, List<Integer> addresses) {
-        back(machinePort, Addresses.NAMES, NAMES_PORT, question.answer(code, addresses));
     }
 
     @Override

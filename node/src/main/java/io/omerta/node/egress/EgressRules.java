@@ -74,7 +74,7 @@ public final class EgressRules {
      * @throws IllegalArgumentException with what is allowed
      */
     public static EgressRules of(List<String> allowed) {
-        return new EgressRules(allowed, Network::own);
+        return new EgressRules(allowed, new OwnNetworks(Network::own, System::nanoTime));
     }
 
     private void allow(String text) {

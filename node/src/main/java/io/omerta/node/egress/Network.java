@@ -44,19 +44,15 @@ record Network(int address, int length) {
     }
 
     /** The networks that this computer is in. */
-    static List<Network> own() {
+    static List<Network> own() throws SocketException {
         List<Network> networks = new ArrayList<>();
-        try {
-            for (NetworkInterface each : NetworkInterface.networkInterfaces().toList()) {
-                for (InterfaceAddress address : each.getInterfaceAddresses()) {
-                    byte[] octets = address.getAddress().getAddress();
-                    if (octets.length == Integer.BYTES) {
-                        networks.add(new Network(Addressing.number(octets), address.getNetworkPrefixLength()));
-                    }
+        for (NetworkInterface each : NetworkInterface.networkInterfaces().toList()) {
+            for (InterfaceAddress address : each.getInterfaceAddresses()) {
+                byte[] octets = address.getAddress().getAddress();
+                if (octets.length == Integer.BYTES) {
+                    networks.add(new Network(Addressing.number(octets), address.getNetworkPrefixLength()));
                 }
             }
-        } catch (SocketException e) {
-            throw new IllegalStateException("the addresses of this computer cannot be found out: " + e.getMessage(), e);
         }
         return networks;
     }

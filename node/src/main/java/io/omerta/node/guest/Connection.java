@@ -272,6 +272,19 @@ final class Connection {
         }
     }
 
+    /** Sends a number that has been: the machine answers with its window, or with a reset if it knows of no such connection. */
+    private void provoke() {
+        header(Segment.ACK, begin + (int) acknowledged, 0, 0);
+        frames.endPacket(16, true);
+    }
+
+    /** Finds out whether the machine still waits. It forgets in silence what it has closed and its counterpart never does. */
+    void askIfForgotten() {
+        if (machineEnded && stream.isDelivered()) {
+            provoke();
+        }
+    }
+
     long repeatAt() {
         return repeatAt;
     }
@@ -292,9 +305,7 @@ final class Connection {
                 sent = acknowledged;
                 endSent = false;
                 if (window == 0) {
-                    // A number that has been: the machine answers with its window.
-                    header(Segment.ACK, begin + (int) sent, 0, 0);
-                    frames.endPacket(16, true);
+                    provoke();
                     repeatAt = now + PATIENCE_NANOS;
                 }
             }

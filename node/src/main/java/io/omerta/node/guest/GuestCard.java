@@ -24,6 +24,9 @@ public final class GuestCard {
     private static final int ECHO = 8;
     private static final int ARP_BYTES = 28;
     private static final int CONNECTIONS_MAX = Tunnel.STREAMS_MAX;
+    /** Only from here on are forgotten connections reset, since a counterpart that reads slowly loses the rest by it. */
+    private static final int CROWDED = CONNECTIONS_MAX * 3 / 4;
+
     private static final int UNANSWERED_MAX = 128;
     private static final long QUESTION_EVERY_NANOS = 2_000_000_000L;
 
@@ -210,7 +213,7 @@ public final class GuestCard {
             drop(FrameFault.TOO_MANY); // not refused: the machine asks again, as of any busy server
             return;
         }
-        Stream stream = tunnel == null || connections.size() >= CONNECTIONS_MAX
+        Stream stream = tunnel == null || !tunnel.hasSpareStream() || connections.size() >= CONNECTIONS_MAX
                 ? null
                 : tunnel.open(new Target(segment.to(), segment.toPort()), now);
         if (stream == null) {
@@ -309,6 +312,9 @@ public final class GuestCard {
         if (questionAt <= now) {
             questionAt = now + (answeredAt == Long.MIN_VALUE ? FIRST_QUESTIONS_NANOS : QUESTION_EVERY_NANOS);
             ask(1, Addresses.ROUTER, machine);
+            if (connections.size() >= CROWDED && frames.hasRoom()) {
+                connections.values().forEach(Connection::askIfForgotten);
+            }
         }
         for (Iterator<Connection> i = connections.values().iterator(); i.hasNext(); ) {
             Connection connection = i.next();

@@ -192,7 +192,7 @@ public final class CardSocket implements Tunnels.Worker {
 
     @Override
     public long wakeAt() {
-        return machine == null ? Long.MAX_VALUE : card.wakeAt();
+        return machine == null || !machine.isWritable() ? Long.MAX_VALUE : card.wakeAt();
     }
 
     @Override

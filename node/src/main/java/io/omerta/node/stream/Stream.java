@@ -147,6 +147,11 @@ public final class Stream {
         return otherEnd == arrived;
     }
 
+    /** Whether all that was written has arrived, and the end. */
+    public boolean isDelivered() {
+        return endReceived;
+    }
+
     /** Bytes that can be written now. What there was room for once, there is room for until it is written. */
     public int room() {
         return phase != Phase.OPEN || ended ? 0 : (int) Math.min(Integer.MAX_VALUE, allowed - written);

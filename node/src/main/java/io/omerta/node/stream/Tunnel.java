@@ -49,6 +49,7 @@ public final class Tunnel {
     /** Streams at once, those included that the other side has not yet forgotten. */
     public static final int STREAMS_MAX = 1_024;
 
+    private static final int STREAMS_OF_CONSUMER = 24;
     private static final int WINDOWS_BYTES = 16 << 20;
     private static final int FINISHED_MAX = 4_096;
     private static final int RESETS_REPEATED = 8;
@@ -99,6 +100,11 @@ public final class Tunnel {
     /** The session of a message, or nothing if it is none. */
     public static @Nullable Long sessionOf(byte[] message) {
         return Messages.isWellFormed(message) ? ByteBuffer.wrap(message).getLong(Messages.SESSION_AT) : null;
+    }
+
+    /** Whether what runs in machines may have another stream: the last ones are the consumer's, who must always get in. */
+    public boolean hasSpareStream() {
+        return streams.size() < STREAMS_MAX - STREAMS_OF_CONSUMER;
     }
 
     /** Asks for a stream, or gives null if there are too many. */

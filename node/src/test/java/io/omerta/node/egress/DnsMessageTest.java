@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class DnsMessageTest {
     @Test
     void anAnswerHoldsWhatWasFound() {
-        byte[] asked = DnsMessage.question("www.Example.org");
+        byte[] asked = DnsMessage.question("www.Example.org", DnsMessage.ADDRESS);
         DnsMessage question = DnsMessage.read(ByteBuffer.wrap(asked));
         assertNotNull(question);
         assertEquals("www.example.org", question.name());
@@ -24,7 +24,7 @@ class DnsMessageTest {
 
     @Test
     void anAnswerToAnotherQuestionHoldsNothing() {
-        byte[] asked = DnsMessage.question("example.org");
+        byte[] asked = DnsMessage.question("example.org", DnsMessage.ADDRESS);
         byte[] other = asked.clone();
         other[0]++;
         assertEquals(List.of(), DnsMessage.addresses(asked, other));
@@ -33,7 +33,7 @@ class DnsMessageTest {
     @Test
     void whateverComesIsReadOrRefused() {
         Random random = new Random(1);
-        byte[] asked = DnsMessage.question("example.org");
+        byte[] asked = DnsMessage.question("example.org", DnsMessage.ADDRESS);
         assertNull(DnsMessage.read(ByteBuffer.allocate(0)));
         for (int i = 0; i < 100_000; i++) {
             byte[] message = i % 2 == 0 ? asked.clone() : new byte[random.nextInt(40)];
@@ -49,11 +49,12 @@ class DnsMessageTest {
     @Test
     void aNameIsNoOtherOneInDisguise() {
         for (char hidden : new char[] {'.', 0, ' ', '\\'}) {
-            byte[] asked = DnsMessage.question("secret.example.net-.example.org");
+            byte[] asked = DnsMessage.question("secret.example.net-.example.org", DnsMessage.ADDRESS);
             asked[12 + "-secret.example.net".length()] = (byte) hidden;
 
             assertNull(DnsMessage.read(ByteBuffer.wrap(asked)), "with character " + (int) hidden);
         }
-        assertNotNull(DnsMessage.read(ByteBuffer.wrap(DnsMessage.question("_ldap._tcp.x-1.example.org"))));
+        assertNotNull(DnsMessage.read(
+                ByteBuffer.wrap(DnsMessage.question("_ldap._tcp.x-1.example.org", DnsMessage.ADDRESS))));
     }
 }

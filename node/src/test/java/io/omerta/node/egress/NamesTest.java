@@ -61,8 +61,10 @@ class NamesTest {
     void numbersOfQuestionsFollowNoStride() {
         Set<Short> steps = new HashSet<>();
         for (int i = 0; i < 1_000; i++) {
-            steps.add((short) (ByteBuffer.wrap(DnsMessage.question("a.test")).getShort()
-                    - ByteBuffer.wrap(DnsMessage.question("a.test")).getShort()));
+            steps.add((short) (ByteBuffer.wrap(DnsMessage.question("a.test", DnsMessage.ADDRESS))
+                            .getShort()
+                    - ByteBuffer.wrap(DnsMessage.question("a.test", DnsMessage.ADDRESS))
+                            .getShort()));
         }
         assertTrue(steps.size() > 900, steps.size() + " different steps");
     }

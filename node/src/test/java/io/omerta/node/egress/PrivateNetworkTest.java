@@ -217,7 +217,7 @@ class PrivateNetworkTest {
     }
 
     private List<Integer> lookUp(Machine machine, String name) throws InterruptedException {
-        byte[] question = DnsMessage.question(name);
+        byte[] question = DnsMessage.question(name, DnsMessage.ADDRESS);
         machines.run(() -> machine.line.tunnel.sendDatagram(
                 4_000, Addresses.NAMES, NAMES, ByteBuffer.wrap(question), System.nanoTime()));
         byte[] answer = next(machine.contents);

@@ -136,6 +136,55 @@ class GuestCardTest {
         assertEquals(129, consumer.asked.size());
     }
 
+    /** Opens connections, which the consumer accepts; those that are refused are left out. */
+    private List<SmallGuest.Socket> connect(int count) {
+        List<SmallGuest.Socket> sockets = new ArrayList<>();
+        while (sockets.size() < count) {
+            sockets.add(guest.connect(WEB, 80));
+            if (sockets.size() % 100 == 0 || sockets.size() == count) {
+                run(100, () -> consumer.asked.forEach(Stream::accept));
+            }
+        }
+        sockets.removeIf(socket -> socket.refused);
+        return sockets;
+    }
+
+    @Test
+    void aMachineThatHasAllItsConnectionsStillLetsItsConsumerIn() {
+        assertEquals(1_000, connect(1_100).size());
+        guest.listening.add(22);
+
+        Stream shell = link.consumer().open(new Target(0, 22), link.now());
+        run(100, () -> {});
+
+        assertTrue(shell.isOpen());
+    }
+
+    @Test
+    void connectionsThatTheMachineHasClosedAndForgottenMakeRoom() {
+        List<SmallGuest.Socket> sockets = connect(1_000);
+        sockets.forEach(socket -> socket.send(new byte[1]));
+        run(200, () -> {});
+        sockets.subList(1, sockets.size()).forEach(guest::forget);
+
+        run(2_500, () -> {});
+
+        assertEquals(1, card.size(), "the one at which the machine still waits for an answer");
+        assertEquals(300, connect(300).size());
+    }
+
+    @Test
+    void aSlowReaderKeepsWhatTheMachineHasForgottenWhileThereIsRoom() {
+        SmallGuest.Socket socket = connect(1).get(0);
+        socket.send(new byte[1_000]);
+        run(200, () -> {});
+        guest.forget(socket);
+
+        run(5_000, () -> {});
+
+        assertTrue(consumer.asked.get(0).isOpen());
+    }
+
     @Test
     void whatIsForbiddenIsRefusedAtOnce() {
         SmallGuest.Socket socket = guest.connect(0x7f000001, 80);

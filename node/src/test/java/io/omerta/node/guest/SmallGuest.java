@@ -58,6 +58,7 @@ public final class SmallGuest {
     public final List<Integer> listening = new ArrayList<>();
     public final List<Socket> called = new ArrayList<>();
     public boolean silent;
+    private boolean forgetful;
     private int nextPort = 40_000;
 
     public SmallGuest(int address, Consumer<ByteBuffer> wire) {
@@ -71,6 +72,12 @@ public final class SmallGuest {
         sockets.put(Connection.key(socket.port, to, port), socket);
         segment(socket, Segment.SYN, socket.begin, new byte[] {2, 4, MSS >> 8, (byte) MSS, 1, 3, 3, 0}, new byte[0]);
         return socket;
+    }
+
+    /** Forgets a connection without a word, and from now on resets what it does not know. */
+    public void forget(Socket socket) {
+        sockets.values().remove(socket);
+        forgetful = true;
     }
 
     private void segment(Socket socket, int flags, int sequence, byte[] options, byte[] content) {
@@ -197,6 +204,9 @@ public final class SmallGuest {
             return;
         }
         if (socket == null) {
+            if (forgetful && (flags & Segment.RST) == 0) {
+                segment(new Socket(port, from, fromPort), Segment.RST, segment.getInt(8), new byte[0], new byte[0]);
+            }
             return;
         }
         if ((flags & Segment.RST) != 0) {

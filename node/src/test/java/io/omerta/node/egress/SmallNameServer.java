@@ -1,0 +1,112 @@
+package io.omerta.node.egress;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * On the loopback. By the first letter of a name it knows none ({@code n}), fails ({@code f}), has a record that is too long for a
+ * datagram ({@code l}), or else one of the four octets 1, 2, 3, 4.
+ */
+final class SmallNameServer implements AutoCloseable {
+    static final int LONG_BYTES = 3_000;
+
+    final List<Integer> askedTypes = new CopyOnWriteArrayList<>();
+    private final DatagramSocket datagrams;
+    private final ServerSocket connections;
+
+    private interface Serving {
+        void next() throws IOException;
+    }
+
+    private SmallNameServer(DatagramSocket datagrams, ServerSocket connections) {
+        this.datagrams = datagrams;
+        this.connections = connections;
+    }
+
+    static SmallNameServer start() throws IOException {
+        while (true) {
+            DatagramSocket datagrams = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+            try {
+                SmallNameServer server = new SmallNameServer(
+                        datagrams, new ServerSocket(datagrams.getLocalPort(), 10, InetAddress.getLoopbackAddress()));
+                serve(server::answerDatagram);
+                serve(server::answerConnection);
+                return server;
+            } catch (BindException taken) {
+                datagrams.close();
+            }
+        }
+    }
+
+    private static void serve(Serving serving) {
+        new Thread(() -> {
+                    try {
+                        while (true) {
+                            serving.next();
+                        }
+                    } catch (IOException closed) {
+                        // The test is over.
+                    }
+                })
+                .start();
+    }
+
+    InetSocketAddress address() {
+        return (InetSocketAddress) datagrams.getLocalSocketAddress();
+    }
+
+    private void answerDatagram() throws IOException {
+        DatagramPacket packet = new DatagramPacket(new byte[512], 512);
+        datagrams.receive(packet);
+        packet.setData(answer(Arrays.copyOf(packet.getData(), packet.getLength()), true));
+        datagrams.send(packet);
+    }
+
+    private void answerConnection() throws IOException {
+        try (Socket socket = connections.accept()) {
+            DataInputStream input = new DataInputStream(socket.getInputStream());
+            byte[] answer = answer(input.readNBytes(input.readUnsignedShort()), false);
+            socket.getOutputStream().write(new byte[] {(byte) (answer.length >> 8), (byte) answer.length});
+            socket.getOutputStream().write(answer);
+        }
+    }
+
+    private byte[] answer(byte[] question, boolean isDatagram) {
+        short type = ByteBuffer.wrap(question).getShort(question.length - 4);
+        askedTypes.add((int) type);
+        byte letter = question[13];
+        int flags = 0x8180 | (letter == 'n' ? 3 : letter == 'f' ? 2 : letter == 'l' && isDatagram ? 0x200 : 0);
+        if (flags != 0x8180) {
+            return ByteBuffer.wrap(question).putShort(2, (short) flags).array();
+        }
+        int bytes = letter == 'l' ? LONG_BYTES : 4;
+        return ByteBuffer.allocate(question.length + 12 + bytes)
+                .put(question)
+                .putShort(2, (short) flags)
+                .putShort(6, (short) 1)
+                .putShort((short) 0xc00c)
+                .putShort(type)
+                .putShort((short) 1)
+                .putInt(60)
+                .putShort((short) bytes)
+                .putInt(0x01020304)
+                .array();
+    }
+
+    @Override
+    public void close() throws IOException {
+        datagrams.close();
+        connections.close();
+    }
+}
