@@ -167,7 +167,6 @@ public final class SmallImage {
             text(archive, "etc/passwd", "root:x:0:0:root:/root:/bin/sh\n");
             text(archive, "etc/shells", "/bin/sh\n/bin/enter\n");
             text(archive, "etc/group", "root:x:0:\n");
-            text(archive, "etc/hosts", "127.0.0.1 localhost machine\n");
             text(archive, "etc/resolv.conf", "nameserver 10.0.2.3\n");
             archive.file("bin/busybox", Files.readAllBytes(found(tree, "busybox")), true);
             archive.file("usr/sbin/dropbear", Files.readAllBytes(found(tree, "dropbear")), true);

@@ -3,10 +3,14 @@ package io.omerta.node.machine;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 
 /** What tests with real machines need. One that lacks it says which package, and is skipped; where CI is set, it fails. */
 public final class Guests {
@@ -51,7 +55,7 @@ public final class Guests {
     /** The small image, made once for all tests. */
     public static Image image(ImageStore store) throws IOException {
         Optional<Image> made = store.find(NAME);
-        if (made.isPresent() && made.get().parts().stream().allMatch(store::has)) {
+        if (made.isPresent() && made.get().parts().stream().allMatch(store::has) && isCurrent(store, made.get())) {
             return made.get();
         }
         try {
@@ -61,6 +65,30 @@ public final class Guests {
         } catch (IOException e) {
             require(false, "a real machine needs an image: " + e.getMessage());
             throw e;
+        }
+    }
+
+    private static boolean isCurrent(ImageStore store, Image image) throws IOException {
+        try (InputStream init = SmallImage.class.getResourceAsStream("init")) {
+            return Arrays.equals(init.readAllBytes(), firstFile(store, image, "init"));
+        }
+    }
+
+    /** A file of an image's first file system, which is a cpio archive. */
+    static byte[] firstFile(ImageStore store, Image image, String name) throws IOException {
+        Path file = store.file(image.part(Image.Role.INITRAMFS).orElseThrow());
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+            while (true) {
+                String header = new String(in.readNBytes(110), StandardCharsets.US_ASCII);
+                int bytes = Integer.parseInt(header, 54, 62, 16);
+                int nameBytes = Integer.parseInt(header, 94, 102, 16);
+                String found = new String(in.readNBytes(nameBytes), StandardCharsets.US_ASCII).trim();
+                in.skipNBytes(-(110 + nameBytes) & 3);
+                if (found.equals(name)) {
+                    return in.readNBytes(bytes);
+                }
+                in.skipNBytes(bytes + (-bytes & 3));
+            }
         }
     }
 

@@ -25,7 +25,9 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -87,19 +89,81 @@ class QemuMachinesTest {
         }
     }
 
+    /** What programs take for granted on any Linux. */
+    private void assertUsual(SshKey key, int port, String name, String address) throws Exception {
+        assertEquals("out\nin\n", ssh(key, port, "echo out > /dev/stdout; echo in | cat /dev/stdin"));
+        assertEquals("err\n", ssh(key, port, "echo err > /dev/stderr"));
+        assertEquals("fd\n", ssh(key, port, "echo fd | cat /dev/fd/3 3<&0"));
+        assertEquals("1777\n1777\n", ssh(key, port, "stat -c %a /tmp /dev/shm"));
+        assertEquals(name + "\n" + address + "\n", ssh(key, port, "cat /etc/hostname; hostname -i"));
+        assertEquals("9000\n", ssh(key, port, "ulimit -n 9000; ulimit -n"));
+    }
+
+    @Test
+    void aSystemInAFolderRunsAsOnAComputerOfItsOwn() throws Exception {
+        QemuCheck check = Guests.qemu();
+        Guests.program("mksquashfs", "-version", "squashfs-tools");
+        ImageStore images = Guests.store();
+        Image small = Guests.image(images);
+        Path system = folder.resolve("system");
+        Path bin = Files.createDirectories(system.resolve("bin"));
+        Files.write(bin.resolve("busybox"), Guests.firstFile(images, small, "bin/busybox"));
+        Files.setPosixFilePermissions(bin.resolve("busybox"), PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.createSymbolicLink(bin.resolve("sh"), Path.of("busybox"));
+        Files.writeString(Files.createDirectory(system.resolve("old")).resolve("mark"), "of the folder\n");
+        RootDisk.pack(system, folder.resolve("disk"));
+        List<Image.Part> parts = new ArrayList<>(small.parts());
+        parts.add(images.add(Image.Role.ROOT, folder.resolve("disk")));
+        SshKey key = SshKey.in(folder.resolve("ssh"));
+        Order order = new Order(CONSUMER, new MachineSize(1, 192L << 20), new Image(parts), key.publicKey(), 3);
+        Path own = Files.createDirectory(folder.resolve("machine"));
+        try (Tunnels consumer = new Tunnels((to, message) -> provider.get().received(CONSUMER, message, 0));
+                Tunnels ofProvider = new Tunnels((to, message) -> consumer.received(CONSUMER, message, 0))) {
+            provider.set(ofProvider);
+            QemuMachines machines = new QemuMachines(check, ofProvider, images, session -> Optional.of(order));
+            Egress egress = egress(consumer, EgressRules.of(List.of("none")));
+            CompletableFuture<Boolean> heard = new CompletableFuture<>();
+            consumer.run(() -> egress.hear(22, 240_000_000_000L, heard::complete));
+            try {
+                machines.create(SESSION, own);
+                assertTrue(heard.get(70, TimeUnit.SECONDS), "the SSH server greets");
+                int port = Forward.open(consumer.loop(), egress, 0, 22).port();
+
+                assertEquals("of the folder\n", ssh(key, port, "cat /old/mark"));
+                assertUsual(key, port, "worker-3", "10.0.2.18");
+                assertEquals("0\n", ssh(key, port, "unshare -Ur id -u"));
+            } finally {
+                machines.remove(SESSION, own);
+            }
+        }
+    }
+
+    private static Egress egress(Tunnels consumer, EgressRules rules) throws Exception {
+        return consumer.loop()
+                .submit(() -> Egress.open(
+                        consumer,
+                        SESSION,
+                        CONSUMER,
+                        rules,
+                        name -> List.of(),
+                        Runnable::run,
+                        (nonce, by, signature) -> {}))
+                .get();
+    }
+
     @Test
     void aMachineIsReachedAndBrowsesThroughItsConsumerAndLeavesNothing() throws Exception {
         QemuCheck check = Guests.qemu();
         ImageStore images = Guests.store();
         Image image = Guests.image(images);
         SshKey key = SshKey.in(folder.resolve("ssh"));
-        ExecutorService lookups = Executors.newSingleThreadExecutor();
+        ExecutorService serving = Executors.newSingleThreadExecutor();
         Path own = Files.createDirectories(folder.resolve("too long, for a socket".repeat(5)));
         try (ServerSocket web = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 Tunnels consumer = new Tunnels((to, message) -> provider.get().received(CONSUMER, message, 0));
                 Tunnels ofProvider = new Tunnels((to, message) -> consumer.received(CONSUMER, message, 0))) {
             provider.set(ofProvider);
-            lookups.execute(() -> serve(web, "hello machine"));
+            serving.execute(() -> serve(web, "hello machine"));
             QemuMachines machines = new QemuMachines(
                     check,
                     ofProvider,
@@ -107,16 +171,7 @@ class QemuMachinesTest {
                     session -> Optional.of(
                             new Order(CONSUMER, new MachineSize(1, 192L << 20), image, key.publicKey(), Order.ALONE)));
             EgressRules rules = EgressRules.of(List.of("local:" + web.getLocalPort()));
-            Egress egress = consumer.loop()
-                    .submit(() -> Egress.open(
-                            consumer,
-                            SESSION,
-                            CONSUMER,
-                            rules,
-                            name -> List.of(),
-                            lookups,
-                            (nonce, by, signature) -> {}))
-                    .get();
+            Egress egress = egress(consumer, rules);
             var probes = consumer.loop().scheduleAtFixedRate(egress::probe, 0, 1, TimeUnit.SECONDS);
             CompletableFuture<Boolean> heard = new CompletableFuture<>();
             consumer.run(() -> egress.hear(22, 240_000_000_000L, heard::complete));
@@ -130,6 +185,7 @@ class QemuMachinesTest {
             assertTrue(heard.get(70, TimeUnit.SECONDS), "the SSH server greets");
             Forward forward = Forward.open(consumer.loop(), egress, 0, 22);
             assertEquals("Linux\n", ssh(key, forward.port(), "uname"));
+            assertUsual(key, forward.port(), "machine", "10.0.2.15");
             assertEquals(
                     "hello machine",
                     ssh(key, forward.port(), "wget -q -O - http://consumer:" + web.getLocalPort() + "/"));
@@ -171,7 +227,7 @@ class QemuMachinesTest {
             assertTrue(
                     Leftovers.of("omerta-" + SESSION.toHex().substring(0, 16)).isEmpty());
         } finally {
-            lookups.shutdownNow();
+            serving.shutdownNow();
         }
     }
 }
