@@ -24,14 +24,20 @@ final class TaskScript {
     private static final long RESERVE_BYTES = 64 << 20;
 
     private static final String MARK = "omerta";
+    private static final String REMOVED = "removed";
+    private static final String KILLED = "killed";
     private static final Pattern TIMES = Pattern.compile("([0-9]+\\.[0-9]+) ([0-9]+\\.[0-9]+)\n");
 
     private final JobOrder order;
+    /** Hidden, since tasks tidy up with {@code rm -rf /tmp/*}. */
     private final String folder;
+    /** Where machines of a job that an earlier version has begun keep it. */
+    private final String earlierFolder;
 
     TaskScript(JobOrder order) {
         this.order = order;
-        this.folder = "/tmp/omerta-" + order.id();
+        this.folder = "/tmp/.omerta-" + order.id();
+        this.earlierFolder = "/tmp/omerta-" + order.id();
     }
 
     /** Results could not be kept on this side; the machine still has them. */
@@ -47,23 +53,47 @@ final class TaskScript {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** Defines what runs one attempt, or waits for its end if it was begun already. */
+    /**
+     * Defines what runs one attempt, or waits for its end if it was begun already. The task writes into pipes: a file would begin anew
+     * whenever it opens {@code /dev/stdout}. Something that it leaves in the background may keep them open, so all is written as soon
+     * as their readers have ended or sleep, and is taken to be after ten seconds. It has a session of its own, for
+     * scripts end what they have begun with {@code kill 0}.
+     */
     private String definition() {
         return """
-                umask 077; mkdir -p FOLDER
+                [ ! -d EARLIER ] || [ -e FOLDER ] || ln -s EARLIER FOLDER
+                mkdir -p -m 700 FOLDER
+                written() {
+                    omerta_looks=0
+                    while read omerta_id omerta_name omerta_state omerta_rest 2>/dev/null <"/proc/$1/stat"; do
+                        [ "$omerta_state" != Z ] || break
+                        [ "$omerta_state" != S ] && [ $((omerta_looks += 1)) -lt 1000 ] || return 0
+                        sleep 0.01 2>/dev/null || { sleep 1; omerta_looks=$((omerta_looks + 100)); }
+                    done
+                    wait "$1"
+                }
                 run() {
                     if ! mkdir "FOLDER/$1" 2>/dev/null; then
                         until [ -f "FOLDER/$1/code" ]; do sleep 1; done
                         return
                     fi
+                    echo $$ >"FOLDER/$1/shell"
+                    mkfifo "FOLDER/$1/to-out" "FOLDER/$1/to-err"
+                    cat <"FOLDER/$1/to-out" >"FOLDER/$1/out" &
+                    omerta_out=$!
+                    cat <"FOLDER/$1/to-err" >"FOLDER/$1/err" &
+                    omerta_err=$!
                     read omerta_began omerta_idle </proc/uptime
-                  (cd; exec sh -c "$2") </dev/null >"FOLDER/$1/out" 2>"FOLDER/$1/err"
-                  echo $? >"FOLDER/$1/code.new"
-                  read omerta_ended omerta_idle </proc/uptime
-                  echo "$omerta_began $omerta_ended" >"FOLDER/$1/times"
-                  mv "FOLDER/$1/code.new" "FOLDER/$1/code"
+                    (cd; exec setsid sh -c "$2") </dev/null >"FOLDER/$1/to-out" 2>"FOLDER/$1/to-err"
+                    omerta_code=$?
+                    read omerta_ended omerta_idle </proc/uptime
+                    [ -p "FOLDER/$1/to-err" ] && written $omerta_out && written $omerta_err || omerta_code=lost
+                    echo $omerta_code >"FOLDER/$1/code.new"
+                    echo "$omerta_began $omerta_ended" >"FOLDER/$1/times"
+                    mv "FOLDER/$1/code.new" "FOLDER/$1/code"
                 }
                 """
+                .replace("EARLIER", earlierFolder)
                 .replace("FOLDER", folder);
     }
 
@@ -73,8 +103,9 @@ final class TaskScript {
                 + "run " + attempt.name() + " " + quoted(order.line(attempt.task())) + "\n";
     }
 
+    /** The second {@code setsid} leads a session already, and so forks. After {@code &}, tasks could not be interrupted by a signal. */
     private static String inBackground(String script) {
-        return "setsid sh -c " + quoted("trap '' HUP\n" + script) + " </dev/null >/dev/null 2>&1 &\n";
+        return "setsid setsid sh -c " + quoted(script) + " </dev/null >/dev/null 2>&1\n";
     }
 
     /** Lets a machine run several attempts, one after the other. */
@@ -83,8 +114,8 @@ final class TaskScript {
         script.append("echo $$ >").append(folder).append("/queue\n");
         attempts.forEach(attempt -> script.append(call(attempt)));
         String file = folder + "/queue-$$"; // thousands of tasks are too long for an argument
-        return definition() + "printf %s " + quoted(script.toString()) + " >" + file + "\n" + "QUEUE=" + file + " "
-                + inBackground(". \"$QUEUE\"");
+        return definition() + "printf %s " + quoted(script.toString()) + " >" + file + "\n" + "OMERTA_QUEUE=" + file
+                + " " + inBackground(". \"$OMERTA_QUEUE\"");
     }
 
     /**
@@ -98,10 +129,20 @@ final class TaskScript {
                 + """
                 queued() { [ -s FOLDER/queue ] && kill -0 "$(cat FOLDER/queue)" 2>/dev/null; }
                 until [ -f OWN/code ]; do
-                if [ ! -d OWN ] && ! queued; then
+                if [ -d OWN ]; then
+                omerta_begun=1
+                if read omerta_shell 2>/dev/null <OWN/shell && ! kill -0 "$omerta_shell" 2>/dev/null; then
+                [ -f OWN/code ] || { echo MARK KILLED; exit; }
+                fi
+                elif [ -n "${omerta_begun:-}" ]; then
+                echo MARK REMOVED; exit
+                elif ! queued; then
                 """
                         .replace("OWN", own)
                         .replace("FOLDER", folder)
+                        .replace("MARK", MARK)
+                        .replace("KILLED", KILLED)
+                        .replace("REMOVED", REMOVED)
                 + inBackground(definition() + call(attempt))
                 + """
                 fi
@@ -130,7 +171,7 @@ final class TaskScript {
 
     /** Frees what the results of an attempt take. */
     String forget(Attempt attempt) {
-        return "rm -f " + folder + "/" + attempt.name() + "/out " + folder + "/" + attempt.name() + "/err";
+        return "rm -f " + folder + "/" + attempt.name() + "/*out " + folder + "/" + attempt.name() + "/*err";
     }
 
     /**
@@ -150,6 +191,14 @@ final class TaskScript {
             header.write(octet);
         }
         String[] words = header.toString(StandardCharsets.UTF_8).strip().split(" +", -1);
+        if (List.of(words).equals(List.of(MARK, REMOVED))) {
+            throw new IOException(
+                    "task " + task + " has removed what it wrote: leave /tmp/.omerta-* on its machine alone");
+        }
+        if (List.of(words).equals(List.of(MARK, KILLED))) {
+            throw new IOException(
+                    "the shell that waited for task " + task + " was killed, by a task or for want of memory");
+        }
         int exitCode;
         long outBytes;
         long errBytes;

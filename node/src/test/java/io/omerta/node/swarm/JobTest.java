@@ -353,7 +353,7 @@ class JobTest {
         start(2, noting("1.5"), 1, Long.MAX_VALUE, true);
         await(Job.View::isAlone);
         job.close();
-        await(view -> Files.exists(folder.resolve("machines/m0/omerta-abc/1.1/code")));
+        await(view -> Files.exists(folder.resolve("machines/m0/.omerta-abc/1.1/code")));
         fleet.reconnect();
         start(2, noting("1.5"), 1, Long.MAX_VALUE, true);
         for (TaskEnd end : await(view -> view.state() == Job.State.DONE).ends()) {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 
 /** Providers whose machines are folders of this computer, with its shell. They can be killed. */
 final class ShellFleet implements Fleet {
@@ -149,6 +150,11 @@ final class ShellFleet implements Fleet {
         return spentMicros;
     }
 
+    /** A script that keeps in a folder of the test what a machine has in /tmp. */
+    static String inFolder(String script, Path folder) {
+        return script.replaceAll("/tmp(/\\.?omerta-)", Matcher.quoteReplacement(folder.toString()) + "$1");
+    }
+
     private final class ShellMachine implements Machine {
         final String id;
         final PeerId provider;
@@ -189,7 +195,7 @@ final class ShellFleet implements Fleet {
                 unanswered.add(id);
                 throw new IOException("nobody answers");
             }
-            ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", line.replace("/tmp/omerta-", own + "/omerta-"))
+            ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", inFolder(line, own))
                     .redirectError(ProcessBuilder.Redirect.DISCARD);
             builder.environment().put("HOME", own.toString());
             Process process;

@@ -7,13 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Timeout(60)
 class TaskScriptTest {
+    private static final Attempt FIRST = new Attempt(0, 1);
+
     @TempDir
     private Path folder;
+
+    @TempDir
+    private Path machine;
 
     private IOException refusal(String said) {
         IOException refusal = assertThrows(
@@ -36,5 +44,63 @@ class TaskScriptTest {
         assertEquals(
                 "the connection to the machine broke",
                 refusal("omerta 0 9 0\nabc").getMessage());
+    }
+
+    /** Runs a script with this computer's shell, and a folder of the test in place of /tmp. */
+    private String run(String script) throws IOException {
+        Process shell = new ProcessBuilder("/bin/sh", "-c", ShellFleet.inFolder(script, machine))
+                .redirectErrorStream(true)
+                .start();
+        return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aTaskWritesAsAnyCommandDoes() throws Exception {
+        TaskScriptTrial.assertTasksWriteAsAnyCommand(this::run);
+    }
+
+    @Test
+    void aTaskMayTidyUp() throws IOException {
+        assertEquals(
+                "omerta 0 2 0\na\n",
+                run(TaskScriptTrial.of("a", "echo a; rm -rf " + machine + "/*").result(FIRST)));
+    }
+
+    @Test
+    void aTaskThatRemovesItsResultsIsNotRunWithoutEnd() throws IOException {
+        String said =
+                run(TaskScriptTrial.of("a", "sleep 2; rm -r /tmp/.omerta-a").result(FIRST));
+
+        assertEquals(
+                "task 7 has removed what it wrote: leave /tmp/.omerta-* on its machine alone",
+                refusal(said).getMessage());
+    }
+
+    @Test
+    void aTaskWhoseShellIsKilledIsNotWaitedForWithoutEnd() throws IOException {
+        String said = run(TaskScriptTrial.of("a", "kill -9 $PPID").result(FIRST));
+
+        assertEquals(
+                "the shell that waited for task 7 was killed, by a task or for want of memory",
+                refusal(said).getMessage());
+    }
+
+    @Test
+    void outputThatCannotBeWrittenIsNoResult() throws IOException {
+        String said = run("ulimit -f 20\n"
+                + TaskScriptTrial.of("a", "yes | head -c 40000; true").result(FIRST));
+
+        assertTrue(said.startsWith("omerta lost "), said.lines().findFirst().orElse(""));
+    }
+
+    @Test
+    void whatAnEarlierVersionHasLeftOnAMachineIsFound() throws IOException {
+        Path own = Files.createDirectories(machine.resolve("omerta-a").resolve(FIRST.name()));
+        Files.writeString(own.resolve("code"), "0\n");
+        Files.writeString(own.resolve("out"), "old\n");
+        Files.writeString(own.resolve("err"), "");
+
+        assertEquals(
+                "omerta 0 4 0\nold\n", run(TaskScriptTrial.of("a", "echo new").result(FIRST)));
     }
 }

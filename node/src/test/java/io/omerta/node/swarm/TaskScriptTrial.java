@@ -22,8 +22,39 @@ public final class TaskScriptTrial {
         assertEquals(
                 "omerta 0 2 0\n4\n3\n",
                 shell.run(script.queue(List.of(new Attempt(1, 1), new Attempt(2, 1), new Attempt(3, 1)))
-                        + "until [ -s /tmp/omerta-abc/queue ]; do sleep 0.1; done\n" + script.result(new Attempt(4, 1))
-                        + "cat /tmp/omerta-abc/" + new Attempt(3, 1).name() + "/out\n"),
+                        + "until [ -s /tmp/.omerta-abc/queue ]; do sleep 0.1; done\n" + script.result(new Attempt(4, 1))
+                        + "cat /tmp/.omerta-abc/" + new Attempt(3, 1).name() + "/out\n"),
                 "a queue that is too long for an argument, and a task that it does not have");
+        assertTasksWriteAsAnyCommand(shell);
+        assertEquals(
+                "omerta 0 8 0\n129\n130\n",
+                shell.run(of("s", "exec 2>&-; for s in HUP INT; do sh -c \"kill -$s \\$\\$\"; echo $?; done")
+                        .result(new Attempt(0, 1))),
+                "signals reach what a task runs");
+    }
+
+    static TaskScript of(String id, String command) {
+        return new TaskScript(new JobOrder(id, 1, command, "", 1, 1, 1, true, MissingNode.getInstance(), 0));
+    }
+
+    static void assertTasksWriteAsAnyCommand(Shell shell) throws IOException, InterruptedException {
+        Attempt first = new Attempt(0, 1);
+        assertEquals(
+                "omerta 3 6 6\na\nb\nc\nd\ne\nf\n",
+                shell.run(of(
+                                "d1",
+                                "echo a; echo b >/dev/stdout; echo c; echo d >&2; echo e >/dev/stderr; echo f >&2; exit 3")
+                        .result(first)));
+        assertEquals(
+                "omerta 0 300000 0\n" + "y\n".repeat(150_000),
+                shell.run(of("d2", "sleep 200 & echo $! >/tmp/.omerta-d2/left; yes 2>&- | head -c 300000")
+                                .result(first) + "kill $(cat /tmp/.omerta-d2/left)\n"),
+                "all of it, though something in the background keeps the output open");
+        assertEquals(
+                "omerta 0 5 0\n0027\n",
+                shell.run("umask 027\n" + of("d3", "umask").result(first)));
+        assertEquals(
+                "omerta 0 2 0\na\n",
+                shell.run(of("d4", "trap '' TERM; echo a; kill 0").result(first)));
     }
 }
