@@ -41,6 +41,6 @@ final class MachineExecCommand implements Callable<Integer>, TidyEnd.Wanted {
 
     @Override
     public Integer call() throws InterruptedException {
-        return MachineSsh.to(desk, id).run(false, List.of(RemoteCommand.line(spec, command)), terminal);
+        return MachineSsh.to(desk, id).execute(RemoteCommand.line(spec, command), terminal);
     }
 }

@@ -46,7 +46,7 @@ final class MachineRunCommand implements Callable<Integer> {
     private int runOn(JsonNode rented) throws InterruptedException {
         String id = rented.path("id").asText();
         EndHook release = EndHook.add(() -> release(id));
-        int exitCode = MachineSsh.to(desk, id).run(false, List.of(RemoteCommand.line(spec, command)), terminal);
+        int exitCode = MachineSsh.to(desk, id).execute(RemoteCommand.line(spec, command), terminal);
         release.remove();
         release(id);
         return exitCode;

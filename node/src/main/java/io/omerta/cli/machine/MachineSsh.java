@@ -97,6 +97,11 @@ public record MachineSsh(Path socket, String id, String key) {
         return String.join(File.pathSeparator, parts);
     }
 
+    /** Runs a line of the machine's shell, as {@link #run} does. */
+    int execute(String line, Terminal here) throws InterruptedException {
+        return run(false, List.of(RentedMachines.awaited(line)), here);
+    }
+
     /**
      * Runs {@code ssh} with this program's input and output; gives its exit code. Says if the machine falls silent, and why it has
      * ended if that has broken the connection.

@@ -119,7 +119,7 @@ public final class RentedMachines implements AutoCloseable {
 
     /** Runs a line of the shell of a machine, with streams of the caller's; gives the exit code. */
     public int run(String id, String line, InputStream in, OutputStream out, OutputStream err) throws IOException {
-        return shell(id).run(line, in, err, output -> output.transferTo(out));
+        return shell(id).run(awaited(line), in, err, output -> output.transferTo(out));
     }
 
     /** Keeps the beginning of what is written. */
@@ -198,6 +198,14 @@ public final class RentedMachines implements AutoCloseable {
     /** One word for a machine's shell, whatever is in it. */
     public static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /**
+     * A line whose shell stays until the end, and so tells of a command that a signal has ended: with 128 and its number. Without a
+     * trap the shell would become the last command, and SSH would have no exit code.
+     */
+    public static String awaited(String line) {
+        return "trap : EXIT; " + line;
     }
 
     /** One line for a machine's shell, which gives a command exactly these words; a single word is a line already. */

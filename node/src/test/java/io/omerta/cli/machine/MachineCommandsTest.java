@@ -137,6 +137,16 @@ class MachineCommandsTest {
     }
 
     @Test
+    void aCommandThatASignalEndsHasTheExitCodeOfThat() throws Exception {
+        String killed = "sh -c 'kill -9 $$'";
+
+        assertEquals(137, executing(killed).start().waitFor());
+        try (RentedMachines machines = new RentedMachines(consumer.machineSocket())) {
+            assertEquals(137, machines.run(id, killed, new byte[0], 100).exitCode());
+        }
+    }
+
+    @Test
     void outputThatAFullDiskDoesNotTakeIsNoSuccess() throws Exception {
         Process exec = executing("seq 3").redirectOutput(new File("/dev/full")).start();
 

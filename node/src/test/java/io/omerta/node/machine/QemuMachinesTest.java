@@ -44,6 +44,20 @@ class QemuMachinesTest {
     /** Processes are found by their session, so no other run on this computer may have the same. */
     private static final Hash SESSION = Hash.of(SecureRandom.getSeed(Hash.BYTES));
 
+    /** Shows a machine the figures of one that stalls, first with its own memory and then with none. */
+    private static final String STALLING =
+            """
+            exec 2>/dev/null
+            victim() { sh -c "echo 1000 >/proc/self/oom_score_adj; exec sleep $1"; echo $?; }
+            echo 'full avg10=90.00 avg60=20.00' >/tmp/pressure
+            printf 'MemTotal:  100000 kB\\nMemAvailable:  900 kB\\n' >/tmp/memory
+            ROOT=/proc/1/root
+            chroot $ROOT mount -o bind /../tmp/pressure /proc/pressure/memory
+            victim 4
+            chroot $ROOT mount -o bind /../tmp/memory /proc/meminfo
+            victim 60
+            """;
+
     @TempDir
     private Path folder;
 
@@ -132,6 +146,7 @@ class QemuMachinesTest {
                 assertEquals("of the folder\n", ssh(key, port, "cat /old/mark"));
                 assertUsual(key, port, "worker-3", "10.0.2.18");
                 assertEquals("0\n", ssh(key, port, "unshare -Ur id -u"));
+                assertEquals("0\n137\n", ssh(key, port, STALLING), "a program is ended only when memory is the cause");
             } finally {
                 machines.remove(SESSION, own);
             }
