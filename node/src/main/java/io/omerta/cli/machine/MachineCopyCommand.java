@@ -2,6 +2,7 @@ package io.omerta.cli.machine;
 
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.process.TidyEnd;
+import io.omerta.cli.terminal.CliExit;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.RentedMachines;
@@ -42,6 +43,16 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (copy() != 0) {
+            throw new NodeRefusedException(
+                    "not all was copied, for the reason above; what has arrived stays, and on a machine the"
+                            + " last file may be cut short. A machine keeps its files in its --memory, or on its --disk");
+        }
+        return CliExit.HELD.code();
+    }
+
+    /** Gives the exit code of the first program that has failed, or 0. */
+    private int copy() throws InterruptedException {
         String to = paths.get(paths.size() - 1);
         List<String> from = paths.subList(0, paths.size() - 1);
         Matcher target = REMOTE.matcher(to);
@@ -112,7 +123,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         return Path.of(RentedMachines.fromHome(place.group(2)));
     }
 
-    /** A link that is named stands for what it leads to; links within folders stay links. */
+    /** A link that is named stands for what it leads to; links within folders stay links. All becomes root's, whoever has it here. */
     private int send(List<Source> sources, String id, Path to) throws InterruptedException {
         Source.refuseTwins(sources);
         List<String> folders = new ArrayList<>();
@@ -126,7 +137,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
                             "./" + source.name() + (isFolder ? "/." : "")));
         }
         String folder = RentedMachines.quoted(to.toString());
-        List<String> unpacking = ssh(id, "mkdir -p " + folder + " && tar -xf - -C " + folder);
+        List<String> unpacking = ssh(id, "mkdir -p " + folder + " && tar -xof - -C " + folder);
         int exitCode = send("-cf", folders, unpacking);
         return exitCode == 0 ? send("-chf", files, unpacking) : exitCode;
     }

@@ -23,6 +23,8 @@ public final class PortPipe {
     private static final String DONE = "{\"done\"";
     private static final String CONNECTION = "\"connection\"";
     private static final int PIECE_BYTES = 64 << 10;
+    private static final int UNREAD = -1;
+    private static final int UNWRITTEN = -2;
 
     private PortPipe() {}
 
@@ -78,7 +80,11 @@ public final class PortPipe {
             Thread upwards = new Thread(() -> send(in, node, socket, connection), "upwards");
             upwards.setDaemon(true); // it may still wait for input at the end
             upwards.start();
-            boolean whole = pump(node, out) >= 0 && (connection.isEmpty() || isDone(socket, "ended", connection));
+            long bytes = pump(node, out);
+            if (bytes == UNWRITTEN && watched) {
+                return "the output is cut off: its disk is full, or its reader has gone";
+            }
+            boolean whole = bytes >= 0 && (connection.isEmpty() || isDone(socket, "ended", connection));
             return whole || !watched ? "" : BROKEN;
         }
     }
@@ -117,20 +123,31 @@ public final class PortPipe {
         return line.toString();
     }
 
-    /** Gives how many bytes there were, or -1 if it did not come to their end. */
+    /** Gives how many bytes there were or, if it did not come to their end, {@link #UNREAD} or {@link #UNWRITTEN}. */
     private static long pump(ReadableByteChannel from, WritableByteChannel to) {
         ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
         long bytes = 0;
         try {
             while (from.read(piece.clear()) >= 0) {
-                piece.flip();
-                while (piece.hasRemaining()) {
-                    bytes += to.write(piece);
+                bytes += piece.flip().remaining();
+                if (!isWritten(piece, to)) {
+                    return UNWRITTEN;
                 }
             }
             return bytes;
         } catch (IOException gone) {
-            return -1;
+            return UNREAD;
+        }
+    }
+
+    private static boolean isWritten(ByteBuffer piece, WritableByteChannel to) {
+        try {
+            while (piece.hasRemaining()) {
+                to.write(piece);
+            }
+            return true;
+        } catch (IOException gone) {
+            return false;
         }
     }
 }

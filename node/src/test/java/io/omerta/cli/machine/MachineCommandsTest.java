@@ -203,6 +203,34 @@ class MachineCommandsTest {
     }
 
     @Test
+    void aCopyThatFailsSaysSoOnEitherSide(@TempDir Path here) throws IOException {
+        Path file = Files.write(here.resolve("file"), new byte[1_000_000]);
+
+        assertTrue(said(3, consumer, "machine", "copy", "" + file, id + ":/proc/none")
+                .err()
+                .contains("not all was copied"));
+        assertTrue(said(3, consumer, "machine", "copy", id + ":/none", "" + here)
+                .err()
+                .contains("not all was copied"));
+    }
+
+    @Test
+    void whatIsCopiedToAMachineBelongsToItsUser(@TempDir Path here) throws IOException {
+        Path file = Files.createFile(here.resolve("owned"));
+        if (Files.getAttribute(file, "unix:uid").equals(0)) {
+            Files.setAttribute(file, "unix:uid", 1_000);
+        }
+
+        output(consumer, "machine", "copy", "" + file, id + ":");
+
+        try (RentedMachines machines = new RentedMachines(consumer.machineSocket())) {
+            assertEquals(
+                    "0\n",
+                    machines.run(id, "stat -c %u owned", new byte[0], 100).out());
+        }
+    }
+
+    @Test
     void aJobIsNotPutIntoAnotherNetwork() {
         String said = said(3, consumer, "swarm", "run", "--count", "1", "--network", "db", "--", "true")
                 .err();

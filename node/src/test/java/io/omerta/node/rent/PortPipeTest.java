@@ -152,9 +152,10 @@ class PortPipeTest {
     }
 
     @Test
-    void soIsOneWhoseContentCannotBeWritten() throws IOException {
+    void outputThatCannotBeWrittenIsNamedAsTheCause() throws IOException {
         OutputStream closed = OutputStream.nullOutputStream();
         closed.close();
-        assertEquals(PortPipe.BROKEN, connect(0, closed, Stream::end));
+        assertEquals(
+                "the output is cut off: its disk is full, or its reader has gone", connect(0, closed, Stream::end));
     }
 }
