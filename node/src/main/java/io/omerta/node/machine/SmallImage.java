@@ -12,11 +12,13 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -28,6 +30,11 @@ public final class SmallImage {
     private static final List<String> PROGRAMS = List.of("busybox-static", "dropbear-bin");
     private static final String LOADER = "lib64/ld-linux-x86-64.so.2";
     private static final long PATIENCE_MINUTES = 10;
+
+    /** Stands in the {@code init} of every version, which is the first file of its archive. */
+    private static final String INIT_MARK = "# The first program of a small machine";
+
+    private static final int HEADER_BYTES_MAX = 1_024;
 
     /** In the order in which one needs the other. */
     private static final List<String> MODULES = List.of(
@@ -158,11 +165,32 @@ public final class SmallImage {
         }
     }
 
+    private static byte[] init() throws IOException {
+        try (InputStream init = Objects.requireNonNull(SmallImage.class.getResourceAsStream("init"))) {
+            return init.readAllBytes();
+        }
+    }
+
+    /** Whether an image starts as a small one does that another version of this program has made. */
+    public static boolean isOfAnotherVersion(ImageStore store, Image image) {
+        Optional<Image.Part> part = image.part(Image.Role.INITRAMFS);
+        if (part.isEmpty()) {
+            return false;
+        }
+        try (InputStream packed = Files.newInputStream(store.file(part.get()));
+                InputStream archive = new GZIPInputStream(packed)) {
+            byte[] init = init();
+            String beginning =
+                    new String(archive.readNBytes(init.length + HEADER_BYTES_MAX), StandardCharsets.ISO_8859_1);
+            return beginning.contains(INIT_MARK) && !beginning.contains(new String(init, StandardCharsets.ISO_8859_1));
+        } catch (IOException notOurs) {
+            return false;
+        }
+    }
+
     private void write(Path tree, Path to) throws IOException {
         try (CpioArchive archive = new CpioArchive(new GZIPOutputStream(Files.newOutputStream(to)))) {
-            try (InputStream init = Objects.requireNonNull(SmallImage.class.getResourceAsStream("init"))) {
-                archive.file("init", init.readAllBytes(), true);
-            }
+            archive.file("init", init(), true);
             text(archive, "etc/inittab", INITTAB);
             text(archive, "etc/passwd", "root:x:0:0:root:/root:/bin/sh\n");
             text(archive, "etc/shells", "/bin/sh\n/bin/enter\n");

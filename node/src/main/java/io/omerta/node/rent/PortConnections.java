@@ -83,6 +83,7 @@ final class PortConnections {
     private static String notTaken(Rented rented, int port, Reason reason) {
         return reason == Reason.REFUSED
                 ? "nothing listens at port " + port + " of the machine " + rented.id()
+                        + ", or only at its localhost instead of 0.0.0.0"
                 : "port " + port + " of the machine " + rented.id() + " cannot be reached ("
                         + reason.name().toLowerCase(Locale.ROOT).replace('_', ' ')
                         + "); \"omerta machine list\" shows whether it runs";

@@ -287,7 +287,8 @@ class MachineCommandsTest {
         Process pipe = new ProcessBuilder(words).redirectErrorStream(true).start();
 
         assertEquals(
-                "error: nothing listens at port 81 of the machine " + id + "\n",
+                "error: nothing listens at port 81 of the machine " + id
+                        + ", or only at its localhost instead of 0.0.0.0\n",
                 new String(pipe.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         assertEquals(1, pipe.waitFor());
     }

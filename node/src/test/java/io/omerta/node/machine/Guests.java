@@ -55,7 +55,9 @@ public final class Guests {
     /** The small image, made once for all tests. */
     public static Image image(ImageStore store) throws IOException {
         Optional<Image> made = store.find(NAME);
-        if (made.isPresent() && made.get().parts().stream().allMatch(store::has) && isCurrent(store, made.get())) {
+        if (made.isPresent()
+                && made.get().parts().stream().allMatch(store::has)
+                && !SmallImage.isOfAnotherVersion(store, made.get())) {
             return made.get();
         }
         try {
@@ -65,12 +67,6 @@ public final class Guests {
         } catch (IOException e) {
             require(false, "a real machine needs an image: " + e.getMessage());
             throw e;
-        }
-    }
-
-    private static boolean isCurrent(ImageStore store, Image image) throws IOException {
-        try (InputStream init = SmallImage.class.getResourceAsStream("init")) {
-            return Arrays.equals(init.readAllBytes(), firstFile(store, image, "init"));
         }
     }
 
