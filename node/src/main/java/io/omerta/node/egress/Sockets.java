@@ -4,6 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -12,7 +13,9 @@ import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +34,15 @@ final class Sockets {
     /** So many minutes are longer than a machine waits for a consumer that has no network. */
     private static final int KEEPALIVES_UNANSWERED = 15;
 
+    /** Sockets that are closed, and whose files the system gets back only when their thread next waits for news. */
+    static final int LINGERING_MAX = 128;
+
     private final Semaphore left;
+    private final Semaphore files;
 
     Sockets(int most) {
         left = new Semaphore(most);
+        files = new Semaphore((int) Math.min(Integer.MAX_VALUE, (long) most + LINGERING_MAX));
     }
 
     private static long filesMax() {
@@ -58,13 +66,25 @@ final class Sockets {
         if (!left.tryAcquire()) {
             return null;
         }
-        try {
-            T channel = making.make();
-            channel.closeFuture().addListener(closed -> left.release());
-            return channel;
-        } catch (IOException | ChannelException noFile) {
-            left.release();
-            return null;
+        if (files.tryAcquire()) {
+            try {
+                T channel = making.make();
+                channel.closeFuture().addListener(closed -> release(channel.eventLoop()));
+                return channel;
+            } catch (IOException | ChannelException noFile) {
+                files.release();
+            }
+        }
+        left.release();
+        return null;
+    }
+
+    private void release(EventLoop loop) {
+        left.release();
+        if (loop.isShuttingDown()) {
+            files.release();
+        } else {
+            Future<?> unused = loop.schedule(() -> files.release(), 1, TimeUnit.MILLISECONDS);
         }
     }
 

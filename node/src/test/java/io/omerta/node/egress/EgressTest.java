@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
@@ -23,6 +25,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -133,6 +137,26 @@ class EgressTest {
         } finally {
             ofOthers.forEach(channel -> channel.unsafe().closeForcibly());
         }
+    }
+
+    @Test
+    void socketsThatComeAndGoFasterThanTheSystemHearsOfItAreBoundedToo() throws Exception {
+        Sockets few = new Sockets(2);
+        Callable<Integer> flood = () -> {
+            int made = 0;
+            for (Channel each = few.forDatagrams(); each != null && made < 1_000; each = few.forDatagrams()) {
+                ChannelFuture unused =
+                        ends.consumer.loop().register(each).channel().close();
+                made++;
+            }
+            return made;
+        };
+
+        assertEquals(2 + Sockets.LINGERING_MAX, ends.inConsumer(flood));
+
+        assertEquals(
+                2 + Sockets.LINGERING_MAX,
+                ends.consumer.loop().schedule(flood, 10, TimeUnit.MILLISECONDS).get());
     }
 
     @ParameterizedTest
