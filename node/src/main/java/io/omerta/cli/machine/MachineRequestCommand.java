@@ -30,7 +30,7 @@ final class MachineRequestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return desk.borrow(wish.command(desk.folder().names()), terminal.err()::println, rented -> {
+        return desk.borrow(wish.command(desk.folder(), terminal.err()::println), terminal.err()::println, rented -> {
             print(rented);
             desk.keep(rented); // last, so that none is kept of which nobody has heard
             return CliExit.HELD.code();

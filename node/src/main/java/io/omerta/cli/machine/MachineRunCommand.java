@@ -40,7 +40,7 @@ final class MachineRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return desk.borrow(wish.command(desk.folder().names()), terminal.err()::println, this::runOn);
+        return desk.borrow(wish.command(desk.folder(), terminal.err()::println), terminal.err()::println, this::runOn);
     }
 
     private int runOn(JsonNode rented) throws InterruptedException {

@@ -3,8 +3,11 @@ package io.omerta.cli.machine;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.Wish;
+import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.PeerNames;
 import io.omerta.node.wallet.Amount;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +125,26 @@ public final class MachineWishOptions {
         }
     }
 
-    public ObjectNode command(PeerNames names) {
+    private boolean isImageOfAnotherVersion(NodeFolder folder) {
+        if (!Files.isDirectory(folder.images())) {
+            return false;
+        }
+        try {
+            ImageStore store = new ImageStore(folder.images());
+            return store.find(image)
+                    .filter(found -> SmallImage.isOfAnotherVersion(store, found))
+                    .isPresent();
+        } catch (IOException | IllegalArgumentException unusable) {
+            return false; // the node says why
+        }
+    }
+
+    public ObjectNode command(NodeFolder folder, Consumer<String> warn) {
+        if (isImageOfAnotherVersion(folder)) {
+            warn.accept("the image \"" + image + "\" was made by another version, and may lack what programs need: run"
+                    + " \"omerta machine image make\", and then add your own images again");
+        }
+        PeerNames names = folder.names();
         ObjectNode command = DeskClient.command("request")
                 .put("image", image)
                 .put("cpus", cpus)

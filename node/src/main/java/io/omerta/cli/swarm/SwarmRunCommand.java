@@ -110,7 +110,7 @@ final class SwarmRunCommand implements Callable<Integer> {
                 .put("machines", machines)
                 .put("tries", tries)
                 .put("away", detached);
-        ObjectNode machine = wish.command(desk.folder().names());
+        ObjectNode machine = wish.command(desk.folder(), terminal.err()::println);
         if (!machine.path("network").asText().isEmpty()) {
             throw new InvalidInputException("--network: the machines of a job have a network of their own, and join no"
                     + " other; leave it out, or rent each machine with \"omerta machine request --network\"");

@@ -2,7 +2,6 @@ package io.omerta.node.rent;
 
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Image;
-import io.omerta.node.machine.SmallImage;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.session.SessionId;
@@ -61,11 +60,6 @@ public final class RentingSteps {
                 offers.stream().filter(offer -> offer.suits(bounded)).toList();
         if (suiting.isEmpty()) {
             throw Offer.noneSuits(offers, wish);
-        }
-        if (SmallImage.isOfAnotherVersion(tenant.images(), image)) {
-            say.line("the image \"" + wish.image()
-                    + "\" was made by another version, and may lack what programs need: run \"omerta"
-                    + " machine image make\", and then add your own images again");
         }
         int number = tenant.reservePlace(wish.network());
         try {
