@@ -182,7 +182,8 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     }
 
     private List<String> ssh(String id, String line) {
-        return MachineSsh.to(desk, id).command(false, List.of(line));
+        MachineSsh machine = MachineSsh.to(desk, id);
+        return machine.command(false, List.of(machine.carriable(line)));
     }
 
     /** The exit codes of a program and of the one that reads its output. */

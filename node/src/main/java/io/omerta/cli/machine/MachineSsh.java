@@ -6,6 +6,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.StandardOutput;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.MachineShell;
 import io.omerta.node.rent.PortPipe;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
@@ -99,7 +100,19 @@ public record MachineSsh(Path socket, String id, String key) {
 
     /** Runs a line of the machine's shell, as {@link #run} does. */
     int execute(String line, Terminal here) throws InterruptedException {
-        return run(false, List.of(RentedMachines.awaited(line)), here);
+        return run(false, List.of(carriable(RentedMachines.awaited(line))), here);
+    }
+
+    /** A line of any length as {@code ssh} can carry it, for one use. */
+    String carriable(String line) {
+        if (!MachineShell.isTooLong(line)) {
+            return line;
+        }
+        try (MachineShell shell = MachineShell.open(socket, id)) {
+            return shell.store(line);
+        } catch (IOException | RentException e) {
+            throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /**

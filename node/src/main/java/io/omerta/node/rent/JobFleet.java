@@ -108,7 +108,7 @@ final class JobFleet implements Fleet {
         @Override
         public int run(String line, Reader reader) throws IOException {
             try {
-                // As input: the SSH server of the small image takes commands of 9,000 bytes at most.
+                // As input, which spares a long script a file and a second command.
                 return connection
                         .shell()
                         .run(

@@ -6,6 +6,7 @@ import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.Proxy;
 import com.jcraft.jsch.Session;
 import com.jcraft.jsch.SocketFactory;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,9 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,9 @@ public final class MachineShell implements Closeable {
     private static final int SSH = 22;
     private static final int CONNECT_MILLIS = 60_000;
     private static final int CLOSING_MILLIS = 5;
+
+    /** The SSH server of the small image ends the whole connection at a command of more than 9,000. */
+    private static final int LINE_BYTES_MAX = 8_000;
 
     /** Reads what a command writes, up to the end. */
     @FunctionalInterface
@@ -157,10 +163,11 @@ public final class MachineShell implements Closeable {
      * @throws IOException if the connection breaks, or by the reader
      */
     public int run(String line, InputStream in, OutputStream err, Reader reader) throws IOException {
+        String command = isTooLong(line) ? store(line) : line;
         ChannelExec channel = null;
         try {
             channel = (ChannelExec) session.openChannel("exec");
-            channel.setCommand(line);
+            channel.setCommand(command);
             channel.setInputStream(in);
             channel.setErrStream(err, true);
             InputStream output = channel.getInputStream();
@@ -184,6 +191,22 @@ public final class MachineShell implements Closeable {
                 channel.disconnect();
             }
         }
+    }
+
+    /** Whether SSH cannot carry a line as a command, so that it has to be {@link #store stored}. */
+    public static boolean isTooLong(String line) {
+        return line.getBytes(StandardCharsets.UTF_8).length > LINE_BYTES_MAX;
+    }
+
+    /** Puts a line into a file of the machine; gives a short one that removes the file and does the same, once. */
+    public String store(String line) throws IOException {
+        String file = "/tmp/.omerta-line-" + UUID.randomUUID();
+        InputStream content = new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8));
+        if (run("umask 077; cat >" + file, content, OutputStream.nullOutputStream(), output -> {}) != 0) {
+            throw new IOException(
+                    "so long a command is first written to /tmp of the machine, which is full or missing");
+        }
+        return "omerta_line=$(cat " + file + ") && rm -f " + file + " && eval \"$omerta_line\"";
     }
 
     /** Whether it can still be used. */

@@ -137,6 +137,21 @@ class MachineCommandsTest {
     }
 
     @Test
+    void aLongCommandRunsLikeAShortOne() throws Exception {
+        String line = "cat; wc -c <<'END'\n" + "ä'$".repeat(10_000) + "\nEND\nls -a /tmp | grep -c omerta-line; exit 5";
+
+        Process exec = executing(line.replace("ä", "ab")).start();
+        exec.getOutputStream().close();
+        assertEquals("40001\n0\n", new String(exec.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        assertEquals(5, exec.waitFor());
+        try (RentedMachines machines = new RentedMachines(consumer.machineSocket())) {
+            assertEquals(
+                    new RentedMachines.Result(5, "x40001\n0\n", "", false),
+                    machines.run(id, line, new byte[] {'x'}, 100));
+        }
+    }
+
+    @Test
     void aCommandThatASignalEndsHasTheExitCodeOfThat() throws Exception {
         String killed = "sh -c 'kill -9 $$'";
 
