@@ -57,6 +57,7 @@ final class Datagrams {
         protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
             // Only from where the machine has sent something: nobody else knows of it.
             Integer address = partners.get(packet.sender());
+            // Looking itself up moves it to the end of those that give way.
             if (address != null && equals(associations.get(machinePort))) {
                 usedAt = System.nanoTime();
                 back.received(

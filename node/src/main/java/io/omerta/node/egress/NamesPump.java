@@ -29,7 +29,7 @@ final class NamesPump implements Pump {
             return; // an answer that was given at once
         }
         working = true;
-        while (stream.isOpen() && !waiting && writeAll()) {
+        while (stream.isOpen() && !waiting && stream.writeWhatFits(unwritten)) {
             DnsMessage question = nextQuestion();
             if (question == null) {
                 break;
@@ -47,22 +47,13 @@ final class NamesPump implements Pump {
         touch.run();
     }
 
-    private boolean writeAll() {
-        int length = Math.min(unwritten.remaining(), stream.room());
-        if (length > 0) {
-            stream.write(unwritten.slice(unwritten.position(), length));
-            unwritten.position(unwritten.position() + length);
-        }
-        return !unwritten.hasRemaining();
-    }
-
     /** Gives null if none has come yet, or if none will: the stream is then ended, or reset. */
     private @Nullable DnsMessage nextQuestion() {
         int length = stream.readable() < Short.BYTES
                 ? 0
-                : Short.toUnsignedInt(peek(0, Short.BYTES).getShort());
+                : Short.toUnsignedInt(stream.peek(0, Short.BYTES).getShort());
         if (length <= QUESTION_BYTES_MAX && stream.readable() >= Short.BYTES + length) {
-            DnsMessage question = DnsMessage.read(peek(Short.BYTES, length));
+            DnsMessage question = DnsMessage.read(stream.peek(Short.BYTES, length));
             if (question != null) {
                 stream.consume(Short.BYTES + length);
                 return question;
@@ -76,12 +67,6 @@ final class NamesPump implements Pump {
             stream.reset(Reason.ABORTED);
         }
         return null;
-    }
-
-    private ByteBuffer peek(int skip, int length) {
-        ByteBuffer bytes = ByteBuffer.allocate(length);
-        stream.copy(skip, length, bytes);
-        return bytes.flip();
     }
 
     @Override

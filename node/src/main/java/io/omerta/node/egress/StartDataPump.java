@@ -28,8 +28,7 @@ final class StartDataPump implements Pump {
             return;
         }
         if (answer == null) {
-            ByteBuffer head = ByteBuffer.allocate(Math.min(REQUEST_BYTES_MAX, stream.readable()));
-            stream.copy(0, head.capacity(), head);
+            ByteBuffer head = stream.peek(0, Math.min(REQUEST_BYTES_MAX, stream.readable()));
             String request = new String(head.array(), StandardCharsets.ISO_8859_1);
             if (!request.contains("\r\n\r\n") && request.length() < REQUEST_BYTES_MAX && !stream.hasWholeContent()) {
                 return;
@@ -37,12 +36,7 @@ final class StartDataPump implements Pump {
             answer = answer(request);
         }
         stream.consume(stream.readable());
-        int length = Math.min(answer.remaining(), stream.room());
-        if (length > 0) {
-            stream.write(answer.slice(answer.position(), length));
-            answer.position(answer.position() + length);
-        }
-        if (!answer.hasRemaining()) {
+        if (stream.writeWhatFits(answer)) {
             stream.end();
         }
     }

@@ -36,10 +36,9 @@ final class StreamJoint implements Pump {
 
     private static void move(Stream from, Stream to) {
         for (int length = length(from, to); length > 0; length = length(from, to)) {
-            ByteBuffer piece = ByteBuffer.allocate(length);
-            from.copy(0, length, piece);
+            ByteBuffer piece = from.peek(0, length);
             from.consume(length);
-            to.write(piece.flip());
+            to.write(piece);
         }
         if (from.readable() == 0 && from.hasWholeContent()) {
             to.end();

@@ -134,6 +134,13 @@ public final class Stream {
         ready.copy(skip, length, to);
     }
 
+    /** The same into a buffer of their own. */
+    public ByteBuffer peek(int skip, int length) {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        copy(skip, length, bytes);
+        return bytes.flip();
+    }
+
     /** Takes bytes that were copied: the other side may send more. */
     public void consume(int length) {
         ready.drop(length);
@@ -164,6 +171,16 @@ public final class Stream {
         unsent.add(copy, 0, copy.length);
         written += copy.length;
         tunnel.wants(this);
+    }
+
+    /** Writes as much of a buffer as there is room for, and advances it; gives whether that was all. */
+    public boolean writeWhatFits(ByteBuffer content) {
+        int length = Math.min(content.remaining(), room());
+        if (length > 0) {
+            write(content.slice(content.position(), length));
+            content.position(content.position() + length);
+        }
+        return !content.hasRemaining();
     }
 
     /** Says that nothing will follow. */
