@@ -9,6 +9,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
+import io.omerta.protocol.crypto.RecentlyUsed;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ final class Datagrams {
     private final class Association extends SimpleChannelInboundHandler<DatagramPacket> {
         final int machinePort;
         /** Each with the address by which the machine knows it. */
-        final Map<InetSocketAddress, Integer> partners = inOrderOfUse();
+        final Map<InetSocketAddress, Integer> partners = new RecentlyUsed<>(PARTNERS_MAX);
 
         final Channel channel;
         long usedAt;
@@ -45,9 +46,6 @@ final class Datagrams {
         void send(int address, InetSocketAddress to, ByteBuffer content) {
             usedAt = System.nanoTime();
             partners.put(to, address);
-            if (partners.size() > PARTNERS_MAX) {
-                partners.remove(partners.keySet().iterator().next());
-            }
             if (channel.isWritable()) {
                 ChannelFuture unused = channel.writeAndFlush(new DatagramPacket(Unpooled.copiedBuffer(content), to));
             }
@@ -77,16 +75,13 @@ final class Datagrams {
     private final EventLoop loop;
     private final Sockets sockets;
     private final Back back;
-    private final Map<Integer, Association> associations = inOrderOfUse();
+    /** In the order of their use. */
+    private final Map<Integer, Association> associations = new LinkedHashMap<>(16, 0.75f, true);
 
     Datagrams(EventLoop loop, Sockets sockets, Back back) {
         this.loop = loop;
         this.sockets = sockets;
         this.back = back;
-    }
-
-    private static <K, V> Map<K, V> inOrderOfUse() {
-        return new LinkedHashMap<>(16, 0.75f, true);
     }
 
     /**
