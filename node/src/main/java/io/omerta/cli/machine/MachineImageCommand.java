@@ -120,7 +120,9 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
                 store.name(name, image);
                 describe(terminal, name, image);
                 return CliExit.HELD.code();
-            } catch (IOException | IllegalArgumentException e) {
+            } catch (IOException e) {
+                throw new InvalidInputException(FileTrouble.describe(e));
+            } catch (IllegalArgumentException e) {
                 throw new InvalidInputException(String.valueOf(e.getMessage()));
             }
         }

@@ -1,0 +1,71 @@
+package io.omerta.node.machine;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The modules that a kernel has to load for some drivers. Releases differ in which are built in, need each other, and are packed. */
+final class KernelModules {
+    private static final Pattern FILE = Pattern.compile("(?:.*/)?([^/]+)\\.ko(\\.[a-z]+)?");
+
+    /** Among the texts of a module's section ".modinfo". */
+    private static final Pattern NEEDS = Pattern.compile("\0depends=([\\w,-]+)\0");
+
+    /** Reads a module as the kernel takes it. */
+    @FunctionalInterface
+    interface Unpacker {
+        byte[] read(Path file) throws IOException;
+    }
+
+    private final PackageTree tree;
+    private final Unpacker unpacker;
+    private final Set<String> known = new HashSet<>();
+    private final Map<String, byte[]> modules = new LinkedHashMap<>();
+
+    private KernelModules(PackageTree tree, Unpacker unpacker) {
+        this.tree = tree;
+        this.unpacker = unpacker;
+    }
+
+    /** Gives the modules by name, each after those that it needs. */
+    static Map<String, byte[]> of(List<String> drivers, PackageTree tree, Unpacker unpacker) throws IOException {
+        KernelModules kernel = new KernelModules(tree, unpacker);
+        for (String builtIn : Files.readAllLines(tree.file("modules.builtin"))) {
+            kernel.known.add(nameOf(builtIn));
+        }
+        for (String driver : drivers) {
+            kernel.add(driver);
+        }
+        return kernel.modules;
+    }
+
+    /** Empty if the file is no module. To the kernel "-" and "_" are the same. */
+    private static String nameOf(String file) {
+        Matcher module = FILE.matcher(file);
+        return module.matches() ? module.group(1).replace('-', '_') : "";
+    }
+
+    private void add(String wanted) throws IOException {
+        String name = wanted.replace('-', '_');
+        if (!known.add(name)) {
+            return;
+        }
+        byte[] content = unpacker.read(tree.find(file -> nameOf(file).equals(name))
+                .orElseThrow(() -> PackageTree.lacking("module " + name + " for their kernel")));
+        Matcher needs = NEEDS.matcher(new String(content, StandardCharsets.ISO_8859_1));
+        if (needs.find()) {
+            for (String needed : needs.group(1).split(",", -1)) {
+                add(needed);
+            }
+        }
+        modules.put(name, content);
+    }
+}
