@@ -4,6 +4,7 @@ import io.omerta.reports.answer.Quantity;
 import io.omerta.reports.chart.ChartContext;
 import io.omerta.reports.chart.ChartData;
 import io.omerta.reports.chart.ChartDrawing;
+import io.omerta.reports.chart.Fonts;
 import io.omerta.reports.ci.JUnitXml;
 import io.omerta.reports.ci.Sarif;
 import io.omerta.reports.data.ManifestJson;
@@ -23,6 +24,12 @@ import java.util.List;
 /** The files of a run directory that are made from its result, and the way back from them. */
 public final class RunReport {
     private static final String XML_DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+    private static final String MISSING = "missing.txt";
+
+    /** What is said where there are no {@link Fonts}. */
+    public static final String NO_PICTURES =
+            "this machine has no font, so the report's charts are drawn by the browser alone. For SVG and PNG files "
+                    + Fonts.REMEDY + ", or copy the run's folder to a machine with one, and run: omerta report RUN_DIR";
 
     private RunReport() {}
 
@@ -33,7 +40,6 @@ public final class RunReport {
      *
      * @param directory an existing directory
      * @throws IllegalArgumentException if the arrays of a chart do not fit each other
-     * @throws IllegalStateException if this machine has no font; the message is one line for people
      * @throws IOException if a file cannot be written
      */
     public static void write(RunResult result, Path directory) throws IOException {
@@ -82,6 +88,14 @@ public final class RunReport {
                 Quantity.variants(result.metrics()),
                 result.highlights().stretches());
         Path charts = Files.createDirectories(directory.resolve("charts"));
+        if (!Fonts.areThere()) {
+            write(charts, MISSING, NO_PICTURES + "\n");
+            return drawn.stream()
+                    .map(placed -> ReportPage.Figure.undrawn(
+                            placed.chart().title(), ChartData.json(placed.chart(), placed.context())))
+                    .toList();
+        }
+        Files.deleteIfExists(charts.resolve(MISSING));
         for (int i = 0; i < names.size(); i++) {
             Chart chart = drawn.get(i).chart();
             ChartContext context = drawn.get(i).context();

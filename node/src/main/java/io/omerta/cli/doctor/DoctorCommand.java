@@ -9,6 +9,7 @@ import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.reports.chart.Fonts;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ public final class DoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
                 MachineCheck.resultsFolder(out),
                 MachineCheck.disk(out),
                 MachineCheck.surroundings(ZoneId.systemDefault().getId(), Locale.getDefault()),
-                MachineCheck.fonts(MachineCheck::fontFamilyCount),
+                MachineCheck.fonts(Fonts.areThere()),
                 MachineCheck.languageModels(System.getenv().keySet())));
         checks.addAll(RentingCheck.checks(terminal, node.folder()));
         checks.add(MachineCheck.commit(BuildInfo.ofProcess()));

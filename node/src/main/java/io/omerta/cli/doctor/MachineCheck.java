@@ -1,14 +1,13 @@
 package io.omerta.cli.doctor;
 
 import io.omerta.cli.process.BuildInfo;
-import java.awt.GraphicsEnvironment;
+import io.omerta.reports.chart.Fonts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -98,21 +97,11 @@ public record MachineCheck(String name, Status status, String detail, String rem
         return ok("surroundings", timeZone + ", " + locale.toLanguageTag() + "; results depend on neither");
     }
 
-    /** @param familyCount counts font families; the platform throws an error where its font library is missing */
-    static MachineCheck fonts(IntSupplier familyCount) {
-        String remedy = "install fontconfig and a font (packages fontconfig, fonts-dejavu-core)";
-        try {
-            int count = familyCount.getAsInt();
-            return count > 0
-                    ? ok("fonts", count + " font families for charts")
-                    : new MachineCheck("fonts", Status.WARN, "none; charts as PNG have no text", remedy);
-        } catch (RuntimeException | LinkageError | InternalError e) {
-            return new MachineCheck("fonts", Status.WARN, "cannot be loaded; charts as PNG fail", remedy);
-        }
-    }
-
-    static int fontFamilyCount() {
-        return GraphicsEnvironment.getLocalGraphicsEnvironment().getAvailableFontFamilyNames(Locale.ROOT).length;
+    static MachineCheck fonts(boolean areThere) {
+        return areThere
+                ? ok("fonts", "charts can be drawn as SVG and PNG")
+                : new MachineCheck(
+                        "fonts", Status.WARN, "none; only a browser draws the charts of reports", Fonts.REMEDY);
     }
 
     /** What agents need to ask language models; a run that replays recordings needs nothing. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
+import io.omerta.reports.RunReport;
+import io.omerta.reports.chart.Fonts;
 import io.omerta.reports.data.SummaryJson;
 import io.omerta.reports.html.ReportPage;
 import io.omerta.reports.text.NumberText;
@@ -31,6 +33,9 @@ public final class RunSummary {
     }
 
     public void print(RunResult result, Path directory, boolean json) throws IOException {
+        if (!result.charts().isEmpty() && !Fonts.areThere()) {
+            terminal.err().println("warning: " + RunReport.NO_PICTURES);
+        }
         if (json) {
             JsonMapper mapper = JsonMapper.builder().build();
             ObjectNode summary = (ObjectNode) mapper.readTree(SummaryJson.text(result));

@@ -58,15 +58,9 @@ class MachineCheckTest {
     }
 
     @Test
-    void missingFontsAreAWarningWhetherCountedOrThrown() {
-        assertEquals(OK, MachineCheck.fonts(() -> 1).status());
-        assertEquals(WARN, MachineCheck.fonts(() -> 0).status());
-        assertEquals(
-                WARN,
-                MachineCheck.fonts(() -> {
-                            throw new UnsatisfiedLinkError("libfreetype.so.6");
-                        })
-                        .status());
+    void missingFontsAreAWarning() {
+        assertEquals(OK, MachineCheck.fonts(true).status());
+        assertEquals(WARN, MachineCheck.fonts(false).status());
     }
 
     @Test
@@ -91,7 +85,7 @@ class MachineCheckTest {
                 MachineCheck.cores(1),
                 MachineCheck.memory(1),
                 MachineCheck.disk(1),
-                MachineCheck.fonts(() -> 0),
+                MachineCheck.fonts(false),
                 MachineCheck.commit(new BuildInfo("1.0", "unknown", false)));
 
         for (MachineCheck check : checks) {

@@ -49,8 +49,10 @@ public final class ChartDrawing {
      * @throws IllegalStateException if this machine has no font; the message is one line for people
      */
     public static ChartDrawing of(Chart chart, ChartContext context) {
+        if (!Fonts.areThere()) {
+            throw new IllegalStateException("charts need a font and this machine has none; " + Fonts.REMEDY);
+        }
         synchronized (LIBRARIES) {
-            requireFonts();
             return laidOut(chart, context);
         }
     }
@@ -69,18 +71,6 @@ public final class ChartDrawing {
             }
         }
         return new ChartDrawing(chart, figure);
-    }
-
-    private static void requireFonts() {
-        try {
-            ChartStyle.textWidth("0", ChartStyle.TICK_FONT);
-        } catch (LinkageError | InternalError | RuntimeException e) {
-            // Which of them it is depends on what is missing: fonts, their configuration, or the native library.
-            throw new IllegalStateException(
-                    "charts need a font and this machine has none; install fontconfig and a font such as DejaVu Sans, "
-                            + "then redraw the report with: omerta report RUN_DIR",
-                    e);
-        }
     }
 
     private static Figure figure(Chart chart, ChartContext context) {

@@ -60,7 +60,13 @@ public final class ReportPage {
      * @param svg its drawing, an {@code svg} element; no two have an id in common
      * @param data what the script draws again, as JSON; "" if it draws nothing
      */
-    public record Figure(String svg, String data) {}
+    public record Figure(String svg, String data) {
+        /** One that only the script can show. */
+        public static Figure undrawn(String title, String data) {
+            String words = title + ": this chart needs scripts, since the report was written without a font.";
+            return new Figure(new HtmlWriter().element("p", words).finish(), data);
+        }
+    }
 
     private ReportPage(RunResult result, List<Figure> figures) {
         this.result = result;
