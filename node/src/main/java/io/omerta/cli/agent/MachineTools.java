@@ -73,7 +73,8 @@ public final class MachineTools {
                         this::rent),
                 new AgentTool(
                         "machine_run",
-                        "Runs a line of the shell on a machine of yours, and gives its output and exit code.",
+                        "Runs a line of sh on a machine of yours, from the home folder, and gives its exit code and its output: of a"
+                                + " long one the beginning and the end. What it starts with & goes on, but is not heard any more.",
                         false,
                         machine()
                                 .text("command", "The line, such as: apt-get update && apt-get install -y jq")

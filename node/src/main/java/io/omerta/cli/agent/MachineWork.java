@@ -53,9 +53,12 @@ final class MachineWork {
                 .toPrettyString();
     }
 
-    /** The "timeout" of a small system ends the shell alone, not what that has started. */
+    /**
+     * The "timeout" of a small system ends the shell alone, not what that has started. It has a session of its own, for scripts end what
+     * they have begun with {@code kill 0}.
+     */
     private static String timed(String mark, String command, long seconds) {
-        return mark + " timeout -s KILL " + seconds + " sh -c " + RentedMachines.quoted(command)
+        return mark + " setsid timeout -s KILL " + seconds + " sh -c " + RentedMachines.quoted(command)
                 + "; code=$?; [ $code != " + KILLED + " ] || { " + kill(mark) + "; }; exit $code";
     }
 

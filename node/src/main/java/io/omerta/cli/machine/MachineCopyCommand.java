@@ -137,7 +137,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
                             "./" + source.name() + (isFolder ? "/." : "")));
         }
         String folder = RentedMachines.quoted(to.toString());
-        List<String> unpacking = ssh(id, "mkdir -p " + folder + " && tar -xof - -C " + folder);
+        List<String> unpacking = ssh(id, "mkdir -p -- " + folder + " && tar -xof - -C " + folder);
         int exitCode = send("-cf", folders, unpacking);
         return exitCode == 0 ? send("-chf", files, unpacking) : exitCode;
     }

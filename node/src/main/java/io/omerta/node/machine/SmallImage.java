@@ -81,10 +81,11 @@ public final class SmallImage {
         }
         try (InputStream packed = Files.newInputStream(store.file(part.get()));
                 InputStream archive = new GZIPInputStream(packed)) {
-            byte[] init = script("init");
-            String beginning =
-                    new String(archive.readNBytes(init.length + HEADER_BYTES_MAX), StandardCharsets.ISO_8859_1);
-            return beginning.contains(INIT_MARK) && !beginning.contains(new String(init, StandardCharsets.ISO_8859_1));
+            String init = new String(script("init"), StandardCharsets.ISO_8859_1);
+            String nohup = new String(script("nohup"), StandardCharsets.ISO_8859_1);
+            String beginning = new String(
+                    archive.readNBytes(init.length() + nohup.length() + HEADER_BYTES_MAX), StandardCharsets.ISO_8859_1);
+            return beginning.contains(INIT_MARK) && !(beginning.contains(init) && beginning.contains(nohup));
         } catch (IOException notOurs) {
             return false;
         }

@@ -109,13 +109,11 @@ final class JobFleet implements Fleet {
         public int run(String line, Reader reader) throws IOException {
             try {
                 // As input, which spares a long script a file and a second command.
-                return connection
-                        .shell()
-                        .run(
-                                "sh",
-                                new ByteArrayInputStream((line + "\n").getBytes(StandardCharsets.UTF_8)),
-                                OutputStream.nullOutputStream(),
-                                reader::read);
+                return connection.use(shell -> shell.run(
+                        "sh",
+                        new ByteArrayInputStream((line + "\n").getBytes(StandardCharsets.UTF_8)),
+                        OutputStream.nullOutputStream(),
+                        reader::read));
             } catch (RentException over) {
                 throw new IOException(over.getMessage(), over);
             }

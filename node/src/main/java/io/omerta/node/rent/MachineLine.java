@@ -2,13 +2,29 @@ package io.omerta.node.rent;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The connection to one machine, which is made when it is needed, and again when it has ended. For use by several threads. */
+/**
+ * The connections to one machine, which are made when they are needed and used again. Each carries one command at a time: OpenSSH refuses
+ * an eleventh, and the Dropbear of Debian 12 ends them all if one ends while another begins. For use by several threads.
+ */
 final class MachineLine {
+    private static final int IDLE_MAX = 8;
+
+    /** Runs a command, and gives its exit code. */
+    @FunctionalInterface
+    interface Use {
+        int on(MachineShell shell) throws IOException;
+    }
+
     private final Path socket;
     private final String id;
-    private volatile @Nullable MachineShell shell;
+    private final Set<MachineShell> all = ConcurrentHashMap.newKeySet();
+    private final Queue<MachineShell> idle = new ArrayBlockingQueue<>(IDLE_MAX);
 
     /** @param socket of the node */
     MachineLine(Path socket, String id) {
@@ -16,20 +32,44 @@ final class MachineLine {
         this.id = id;
     }
 
-    synchronized MachineShell shell() throws IOException {
-        MachineShell open = shell;
-        if (open == null || !open.isOpen()) {
-            open = MachineShell.open(socket, id);
-            shell = open;
+    int use(Use use) throws IOException {
+        MachineShell free = free();
+        MachineShell shell = free == null ? logIn() : free;
+        try {
+            return use.on(shell);
+        } finally {
+            if (!shell.isOpen() || !idle.offer(shell)) {
+                drop(shell);
+            }
         }
-        return open;
+    }
+
+    private @Nullable MachineShell free() {
+        MachineShell shell = idle.poll();
+        while (shell != null && !shell.isOpen()) {
+            drop(shell);
+            shell = idle.poll();
+        }
+        return shell;
+    }
+
+    /** In turn, for servers turn away many logins at once. A connection may have become free meanwhile. */
+    private synchronized MachineShell logIn() throws IOException {
+        MachineShell shell = free();
+        if (shell == null) {
+            shell = MachineShell.open(socket, id);
+            all.add(shell);
+        }
+        return shell;
+    }
+
+    private void drop(MachineShell shell) {
+        shell.close();
+        all.remove(shell);
     }
 
     /** Does not wait for a login, which takes long where the machine is silent. */
     void hangUp() {
-        MachineShell open = shell;
-        if (open != null) {
-            open.close();
-        }
+        all.forEach(this::drop);
     }
 }

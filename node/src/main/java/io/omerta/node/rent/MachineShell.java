@@ -16,18 +16,23 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands on a machine by SSH, from within this process: all over one connection, which goes through the node's own socket.
- * Host keys are not checked: the mesh has proved who the provider is. For use by several threads.
+ * Runs commands on a machine by SSH, from within this process: one after the other over one connection, which goes through the node's own socket.
+ * Host keys are not checked: the mesh has proved who the provider is. Any thread may close it.
  */
 public final class MachineShell implements Closeable {
     private static final int SSH = 22;
     private static final int CONNECT_MILLIS = 60_000;
     private static final int CLOSING_MILLIS = 5;
+    private static final int LOOK_MILLIS = 200;
+
+    /** A channel that is open for so long after its command is held by what that has left in the background. */
+    private static final int LINGERING_MILLIS = 2_000;
 
     /** The SSH server of the small image ends the whole connection at a command of more than 9,000. */
     private static final int LINE_BYTES_MAX = 8_000;
@@ -163,34 +168,74 @@ public final class MachineShell implements Closeable {
      * @throws IOException if the connection breaks, or by the reader
      */
     public int run(String line, InputStream in, OutputStream err, Reader reader) throws IOException {
-        String command = isTooLong(line) ? store(line) : line;
-        ChannelExec channel = null;
-        try {
-            channel = (ChannelExec) session.openChannel("exec");
-            channel.setCommand(command);
-            channel.setInputStream(in);
+        return on(line, in, channel -> {
             channel.setErrStream(err, true);
             InputStream output = channel.getInputStream();
             channel.connect(CONNECT_MILLIS);
             reader.read(output);
             output.transferTo(OutputStream.nullOutputStream());
-            while (!channel.isClosed()) {
-                TimeUnit.MILLISECONDS.sleep(CLOSING_MILLIS); // the exit code follows the end of the output
-            }
-            if (channel.getExitStatus() < 0) {
-                throw new IOException("the connection to the machine broke, or the command was killed");
+            // The exit code follows the end of the output.
+            if (!closes(channel, Long.MAX_VALUE) || channel.getExitStatus() < 0) {
+                throw broken();
             }
             return channel.getExitStatus();
+        });
+    }
+
+    /** The same, without waiting for what the line leaves in the background. */
+    int run(String line, InputStream in, Foreground foreground) throws IOException {
+        return on(foreground.around(line), in, channel -> {
+            channel.setOutputStream(foreground.out(), true);
+            channel.setErrStream(foreground.err(), true);
+            channel.connect(CONNECT_MILLIS);
+            while (true) {
+                boolean closed = channel.isClosed();
+                OptionalInt exitCode = foreground.await(closed ? 0 : LOOK_MILLIS);
+                if (closed || exitCode.isPresent()) {
+                    return exitCode.orElseThrow(MachineShell::broken);
+                }
+            }
+        });
+    }
+
+    private static IOException broken() {
+        return new IOException("the connection to the machine broke, or the command was killed");
+    }
+
+    /** Starts a command and waits for its exit code. */
+    @FunctionalInterface
+    private interface Waiting {
+        int exitCode(ChannelExec channel) throws IOException, JSchException, InterruptedException;
+    }
+
+    /** A command that has not ended is left by ending the connection: Dropbear does not bear that a channel is closed under one. */
+    private int on(String line, InputStream in, Waiting waiting) throws IOException {
+        String command = isTooLong(line) ? store(line) : line;
+        boolean ended = false;
+        try {
+            ChannelExec channel = (ChannelExec) session.openChannel("exec");
+            channel.setCommand(command);
+            channel.setInputStream(in);
+            int exitCode = waiting.exitCode(channel);
+            ended = closes(channel, LINGERING_MILLIS);
+            return exitCode;
         } catch (JSchException e) {
             throw new IOException("the machine does not take commands: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } finally {
-            if (channel != null) {
-                channel.disconnect();
+            if (!ended) {
+                close();
             }
         }
+    }
+
+    private static boolean closes(ChannelExec channel, long patienceMillis) throws InterruptedException {
+        for (long waited = 0; !channel.isClosed() && waited < patienceMillis; waited += CLOSING_MILLIS) {
+            TimeUnit.MILLISECONDS.sleep(CLOSING_MILLIS);
+        }
+        return channel.isClosed();
     }
 
     /** Whether SSH cannot carry a line as a command, so that it has to be {@link #store stored}. */

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.ClosedByInterruptException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,52 +104,28 @@ public final class RentedMachines implements AutoCloseable {
     }
 
     /**
-     * Runs a line of the shell of a machine.
+     * Runs a line of the shell of a machine. What that leaves in the background goes on, and is neither waited for nor heard.
      *
      * @param in its standard input
-     * @param bytesMax most that is kept of its output, and of its error
+     * @param bytesMax most that is kept of its output, and of its error: the beginning and the end
      */
     public Result run(String id, String line, byte[] in, int bytesMax) throws IOException {
-        Kept out = new Kept(bytesMax);
-        Kept err = new Kept(bytesMax);
-        int exitCode = run(id, line, new ByteArrayInputStream(in), out, err);
-        return new Result(exitCode, out.text(), err.text(), out.cut || err.cut);
+        OutputEnds out = new OutputEnds(bytesMax);
+        OutputEnds err = new OutputEnds(bytesMax);
+        int exitCode = to(id).use(shell -> shell.run(line, new ByteArrayInputStream(in), new Foreground(out, err)));
+        return new Result(exitCode, out.text(), err.text(), out.isCut() || err.isCut());
     }
 
-    /** Runs a line of the shell of a machine, with streams of the caller's; gives the exit code. */
+    /**
+     * Runs a line of the shell of a machine, with streams of the caller's; gives the exit code. As with {@code ssh}, what it leaves in the
+     * background must not keep its output open.
+     */
     public int run(String id, String line, InputStream in, OutputStream out, OutputStream err) throws IOException {
-        return shell(id).run(awaited(line), in, err, output -> output.transferTo(out));
+        return to(id).use(shell -> shell.run(awaited(line), in, err, output -> output.transferTo(out)));
     }
 
-    /** Keeps the beginning of what is written. */
-    private static final class Kept extends OutputStream {
-        private final int bytesMax;
-        private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
-        private boolean cut;
-
-        Kept(int bytesMax) {
-            this.bytesMax = bytesMax;
-        }
-
-        @Override
-        public synchronized void write(int octet) {
-            write(new byte[] {(byte) octet}, 0, 1);
-        }
-
-        @Override
-        public synchronized void write(byte[] content, int from, int length) {
-            int room = Math.min(length, bytesMax - kept.size());
-            kept.write(content, from, room);
-            cut |= room < length;
-        }
-
-        synchronized String text() {
-            return kept.toString(StandardCharsets.UTF_8);
-        }
-    }
-
-    private MachineShell shell(String id) throws IOException {
-        return lines.computeIfAbsent(id, unknown -> new MachineLine(socket, id)).shell();
+    private MachineLine to(String id) {
+        return lines.computeIfAbsent(id, unknown -> new MachineLine(socket, id));
     }
 
     /**
@@ -160,31 +135,33 @@ public final class RentedMachines implements AutoCloseable {
      */
     public byte[] read(String id, String path, int bytesMax) throws IOException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        Kept err = new Kept(1_000);
-        int exitCode = shell(id).run("cat -- " + quoted(fromHome(path)), InputStream.nullInputStream(), err, output -> {
+        OutputEnds err = new OutputEnds(1_000);
+        MachineShell.Reader reader = output -> {
             content.write(output.readNBytes(bytesMax));
             if (output.read() >= 0) {
                 throw new RentException(path + " has more than " + bytesMax + " bytes");
             }
-        });
+        };
+        String line = "cat -- " + quoted(fromHome(path));
+        int exitCode = to(id).use(shell -> shell.run(line, InputStream.nullInputStream(), err, reader));
         requireDone(exitCode, path, err);
         return content.toByteArray();
     }
 
     /** Writes a file of a machine, and makes the folders that it is in. */
     public void write(String id, String path, byte[] content) throws IOException {
-        Kept err = new Kept(1_000);
+        OutputEnds err = new OutputEnds(1_000);
         String file = quoted(fromHome(path));
         int exitCode = run(
                 id,
-                "mkdir -p \"$(dirname -- " + file + ")\" && cat >" + file,
+                "mkdir -p -- \"$(dirname -- " + file + ")\" && cat >" + file,
                 new ByteArrayInputStream(content),
                 OutputStream.nullOutputStream(),
                 err);
         requireDone(exitCode, path, err);
     }
 
-    private static void requireDone(int exitCode, String path, Kept err) {
+    private static void requireDone(int exitCode, String path, OutputEnds err) {
         if (exitCode != 0) {
             throw new RentException(path + ": " + err.text().strip());
         }

@@ -2,6 +2,7 @@ package io.omerta.cli.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -92,6 +93,42 @@ class AgentMachinesTest {
         assertTrue(ended.path("took_too_long").asBoolean(), ended::toString);
         assertEquals("begun\n", ended.path("output").asText());
         assertEquals(0, sleepers(701));
+    }
+
+    @Test
+    void aServerInTheBackgroundOutlivesItsCallAndWhatItWritesLater() throws Exception {
+        String server = "until [ -e /tmp/go ]; do sleep 1; done; seq 20000 && seq 20000 >&2 && touch /tmp/served";
+        assertEquals(
+                "begun\n",
+                run("nohup sh -c '" + server + "' & echo begun", 60)
+                        .path("output")
+                        .asText());
+
+        JsonNode later = run("touch /tmp/go; until [ -e /tmp/served ]; do sleep 1; done", 30);
+
+        assertEquals(0, later.path("exit_code").asInt(), later::toString);
+    }
+
+    @Test
+    void commandsThatRunAtOnceHaveAConnectionEach() throws Exception {
+        String meeting = "echo >>/tmp/met; until [ $(wc -l </tmp/met) = 2 ]; do sleep 0.1; done; echo $SSH_CONNECTION";
+        FutureTask<JsonNode> other = new FutureTask<>(() -> run(meeting, 60));
+        new Thread(other).start();
+
+        String one = run(meeting, 60).path("output").asText();
+
+        assertTrue(one.endsWith(" 22\n"), one);
+        assertNotEquals(one, other.get().path("output").asText());
+    }
+
+    @Test
+    void aLongOutputKeepsItsEndAndAScriptMayEndItsOwnGroup() throws Exception {
+        JsonNode ended = run("seq 20000; echo why; kill 0", 60);
+
+        String output = ended.path("output").asText();
+        assertTrue(output.startsWith("1\n2\n") && output.endsWith("\n20000\nwhy\n"), output);
+        assertTrue(ended.path("cut").asBoolean());
+        assertEquals(143, ended.path("exit_code").asInt());
     }
 
     @Test

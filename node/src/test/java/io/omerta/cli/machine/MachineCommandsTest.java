@@ -15,6 +15,7 @@ import io.omerta.node.devnet.Devnet;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.PortPipe;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.wallet.Amount;
@@ -98,6 +99,15 @@ class MachineCommandsTest {
             assertArrayEquals(new byte[] {1}, machines.read(id, "/root/notes/one", 1));
             machines.write(id, "/root/notes/two", new byte[] {2});
             assertArrayEquals(new byte[] {2}, machines.read(id, "~/notes/two", 1));
+        }
+    }
+
+    @Test
+    void whatIsNoFileOfTheAllowedLengthIsRefused() throws IOException {
+        try (RentedMachines machines = new RentedMachines(consumer.machineSocket())) {
+            for (String path : List.of("/dev/zero", "/etc", "/missing")) {
+                assertThrows(RentException.class, () -> machines.read(id, path, 100_000), path);
+            }
         }
     }
 

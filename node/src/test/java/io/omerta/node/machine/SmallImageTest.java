@@ -24,22 +24,31 @@ class SmallImageTest {
                 store, new Image(List.of(kernel, store.add(Image.Role.INITRAMFS, initramfs))));
     }
 
+    private static String script(String name) throws IOException {
+        try (InputStream in = SmallImage.class.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
     private Path startingWith(String init) throws IOException {
+        return startingWith(init, script("nohup"));
+    }
+
+    private Path startingWith(String init, String nohup) throws IOException {
         Path file = folder.resolve("initramfs");
         try (CpioArchive archive = new CpioArchive(new GZIPOutputStream(Files.newOutputStream(file)))) {
             archive.file("init", init.getBytes(StandardCharsets.UTF_8), true);
+            archive.file("bin/nohup", nohup.getBytes(StandardCharsets.UTF_8), true);
         }
         return file;
     }
 
     @Test
     void onlyASmallImageThatStartsOtherwiseIsOfAnotherVersion() throws IOException {
-        String init;
-        try (InputStream in = SmallImage.class.getResourceAsStream("init")) {
-            init = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
+        String init = script("init");
 
         assertTrue(isOfAnotherVersion(startingWith(init.replace("ln -s fd/1 /dev/stdout\n", ""))));
+        assertTrue(isOfAnotherVersion(startingWith(init, "")));
         assertFalse(isOfAnotherVersion(startingWith(init)));
         assertFalse(isOfAnotherVersion(startingWith("#!/bin/sh\nexec /sbin/init\n")));
         assertFalse(isOfAnotherVersion(Files.writeString(folder.resolve("other"), "packed in another way")));
