@@ -55,10 +55,12 @@ final class NameService {
     /** Answers once, now or later. */
     void answer(DnsMessage question, Consumer<ByteBuffer> answer) {
         String name = question.name();
-        if (name.equals(CONSUMER_NAME)) {
+        if (name.equals(CONSUMER_NAME) || name.equals(CONSUMER_NAME + PrivateNetwork.DOMAIN)) {
             answer.accept(withAddress(question, Addresses.CONSUMER));
         } else if (network != null && PrivateNetwork.covers(name)) {
             answer.accept(withAddress(question, network.lookUp(name)));
+        } else if (name.endsWith(PrivateNetwork.DOMAIN)) {
+            answer.accept(withAddress(question, 0)); // it has no neighbours
         } else if (!rules.allowsName(name)) {
             refused.accept(name);
             answer.accept(question.answer(DnsMessage.REFUSED, List.of()));

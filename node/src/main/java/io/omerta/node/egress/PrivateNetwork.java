@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Nothing leads from one network into another. For use by several threads.
  */
 public final class PrivateNetwork {
-    private static final String DOMAIN = ".swarm";
+    static final String DOMAIN = "." + Addresses.DOMAIN;
     private static final Pattern NAME = Pattern.compile("worker-(0|[1-9][0-9]{0,2})(\\.swarm)?");
 
     private final Map<Integer, @Nullable Egress> machines = new HashMap<>();

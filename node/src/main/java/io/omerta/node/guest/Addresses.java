@@ -19,6 +19,9 @@ public final class Addresses {
     /** The consumer's own computer, as far as it opens ports of its loopback. */
     public static final int CONSUMER = NETWORK | 4;
 
+    /** Of the names in this network. A machine is told to try it, since systemd asks no server for a name without a dot. */
+    public static final String DOMAIN = "swarm";
+
     static final int MASK = 0xffffff00;
 
     /** The hardware address of the machine's card. */

@@ -1,6 +1,7 @@
 package io.omerta.node.guest;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /** Answers the machine's questions for its address (RFC 2131), which is always the same. */
 final class Dhcp {
@@ -50,6 +51,8 @@ final class Dhcp {
         option(answer, 6, Addresses.NAMES);
         option(answer, 51, LEASE_SECONDS);
         option(answer, 54, Addresses.ROUTER);
+        byte[] domain = Addresses.DOMAIN.getBytes(StandardCharsets.US_ASCII);
+        answer.put((byte) 15).put((byte) domain.length).put(domain);
         answer.put((byte) 26).put((byte) 2).putShort((short) MTU).put(END);
         frames.datagram(Addresses.ROUTER, SERVER_PORT, -1, CLIENT_PORT, answer.flip());
         return true;

@@ -125,8 +125,10 @@ record QemuCommand(String program, boolean confined) {
         return options;
     }
 
-    /** Boot loaders expect a screen; the serial number tells cloud-init where its data is.
-     * Told "nocloud", version 22 fetches that data and then does nothing with it. */
+    /**
+     * Boot loaders expect a screen; the serial number tells cloud-init where its data is. Without "dsmode", version 22 fetches that data
+     * and does nothing with it; told "nocloud-net" instead, those from 24 on end as "degraded".
+     */
     private static List<String> fromCloudImage(String image, ScratchDisk overlay) {
         return List.of(
                 "-blockdev", "qcow2,node-name=image,read-only=on,file.driver=file,file.filename=" + value(image),
@@ -138,7 +140,7 @@ record QemuCommand(String program, boolean confined) {
                 "-device", "VGA,vgamem_mb=4",
                 "-machine", "graphics=off", // so the firmware says on the console if nothing boots
                 "-boot", "reboot-timeout=1000", // and then ends the machine
-                "-smbios", "type=1,serial=ds=nocloud-net;s=http://10.0.2.2/");
+                "-smbios", "type=1,serial=ds=nocloud;dsmode=net;s=http://10.0.2.2/");
     }
 
     /** As it stands in a list of options. */

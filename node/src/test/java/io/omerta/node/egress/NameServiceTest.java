@@ -55,10 +55,19 @@ class NameServiceTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"consumer", "consumer.swarm"})
+    void theConsumerIsFoundWithTheDomainThatMachinesAreToldToo(String name) throws Exception {
+        byte[] answer = ask(name, DnsMessage.ADDRESS);
+
+        assertEquals(Addresses.CONSUMER, ByteBuffer.wrap(answer).getInt(answer.length - 4));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "none.test, 16, 3, true",
         "failing.test, 16, 2, true",
         "some.example, 16, 5, false",
+        "some.test.swarm, 1, 3, false",
         "some.test, 12, 0, false",
         "some.test, 28, 0, false",
         "some.test, 252, 0, false"

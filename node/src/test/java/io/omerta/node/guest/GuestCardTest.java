@@ -121,6 +121,19 @@ class GuestCardTest {
     }
 
     @Test
+    void aMachineThatAsksByDhcpGetsItsAddressAndTheDomainOfItsNeighbours() {
+        ByteBuffer discover = ByteBuffer.allocate(244).put((byte) 1);
+        discover.position(236).putInt(0x63825363).put(new byte[] {53, 1, 1, -1});
+
+        guest.datagram(68, -1, 67, discover.array());
+        run(10, () -> {});
+
+        byte[] offer = guest.datagrams.get(0);
+        assertEquals(Addresses.MACHINE, ByteBuffer.wrap(offer).getInt(16));
+        assertTrue(new String(offer, StandardCharsets.ISO_8859_1).contains("\017\005swarm"));
+    }
+
+    @Test
     void connectionsBeyondTheUnansweredOnesWaitAndAreNotRefused() {
         List<SmallGuest.Socket> sockets = new ArrayList<>();
         for (int i = 0; i < 130; i++) {
