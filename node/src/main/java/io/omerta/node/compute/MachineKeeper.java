@@ -120,6 +120,7 @@ final class MachineKeeper implements AutoCloseable {
         try {
             Machines.Running machine = room.create(session);
             running.put(session, machine);
+            machine.onTrouble(line -> troubles.accept("machine of session " + session.toHex() + ": " + line));
             machine.onEnd(() -> {
                 if (running.remove(session) != null) {
                     tenant.died(session);

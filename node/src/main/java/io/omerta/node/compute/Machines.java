@@ -7,6 +7,7 @@ import io.omerta.protocol.wire.Signature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Port: makes machines of one kind, and removes them. */
 public interface Machines {
@@ -31,6 +32,9 @@ public interface Machines {
 
         /** Lets it stand still, or run again; the same again changes nothing. May be called from any thread. */
         default void pause(boolean paused) {}
+
+        /** Sets who is told, in one line, of a trouble that its provider can mend. */
+        default void onTrouble(Consumer<String> action) {}
 
         /** Sets what is done when it ends by itself, at once if it has. May be called from any thread. */
         default void onEnd(Runnable action) {}

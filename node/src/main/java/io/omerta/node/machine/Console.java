@@ -40,6 +40,11 @@ final class Console {
         whole.complete(true);
     }
 
+    /** Adds a line of the node's own, in ASCII. */
+    void note(String line) {
+        keep("\nomerta: " + line + "\n");
+    }
+
     private synchronized void keep(String octets) {
         kept.append(octets).delete(0, Math.max(0, kept.length() - KEPT_BYTES));
     }

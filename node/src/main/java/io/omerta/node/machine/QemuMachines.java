@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -77,20 +78,20 @@ public final class QemuMachines implements Machines {
     /** One machine, from its folder to its end. */
     private final class Machine implements Running {
         private final Hash session;
-        private final Path folder;
         private final Accelerator accelerator;
         private final Signer signer;
         private final ByteString madeOf;
         private final CardSocket card;
         private final Guard guard;
         private final Console console = new Console();
+        private final Standstill standstill;
+        private volatile Consumer<String> onTrouble = line -> {};
         private volatile boolean ended;
         private volatile boolean unwanted;
         private volatile Runnable onEnd = () -> {};
 
         Machine(Hash session, Path folder, Order order, Accelerator accelerator) throws IOException {
             this.session = session;
-            this.folder = folder;
             this.accelerator = accelerator;
             this.madeOf = order.image().digest(order.size());
             byte[] secret = new byte[KeyPair.PRIVATE_KEY_BYTES];
@@ -113,6 +114,15 @@ public final class QemuMachines implements Machines {
                 throw e;
             }
             guard.watch(console, this::hasEnded);
+            this.standstill = new Standstill(folder.resolve("qmp"));
+            if (scratch != null) {
+                standstill.watch(() -> ended, this::troubled);
+            }
+        }
+
+        private void troubled(String line) {
+            console.note(line);
+            onTrouble.accept(line);
         }
 
         private void hasEnded() {
@@ -152,11 +162,12 @@ public final class QemuMachines implements Machines {
 
         @Override
         public void pause(boolean paused) {
-            try {
-                Qmp.pause(folder.resolve("qmp"), paused);
-            } catch (IOException e) {
-                // It has ended, which is noticed elsewhere.
-            }
+            standstill.pause(paused);
+        }
+
+        @Override
+        public void onTrouble(Consumer<String> action) {
+            onTrouble = action;
         }
 
         @Override

@@ -24,6 +24,14 @@ final class Qmp {
         JsonNode unused = ask(socket, paused ? "stop" : "cont", JSON.createObjectNode());
     }
 
+    /** Whether the machine stands still because a write to its disk has found no room. */
+    static boolean isStalled(Path socket) throws IOException {
+        return ask(socket, "query-status", JSON.createObjectNode())
+                .path("status")
+                .asText()
+                .equals("io-error");
+    }
+
     /** Gives what the program returns to one command. */
     private static JsonNode ask(Path socket, String command, ObjectNode arguments) throws IOException {
         try (ShortPath path = new ShortPath(socket);
