@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 /** What an agent does on a machine: commands and files. */
@@ -34,13 +35,16 @@ final class MachineWork {
     String run(String id, String command, String input, long seconds) throws IOException, InterruptedException {
         String mark = "OMERTA_CALL=" + UUID.randomUUID();
         long began = System.nanoTime();
+        Future<RentedMachines.Result> call = begin(() -> machines.run(
+                id, timed(mark, command, seconds), input.getBytes(StandardCharsets.UTF_8), OUTPUT_BYTES_MAX));
         RentedMachines.Result result;
         try {
-            result = apart(() -> machines.run(
-                    id, timed(mark, command, seconds), input.getBytes(StandardCharsets.UTF_8), OUTPUT_BYTES_MAX));
+            result = await(call);
         } catch (InterruptedException cancelled) {
-            String twice = kill(mark) + "; sleep 2; " + kill(mark); // it may not have begun yet
-            RentedMachines.Result unused = apart(() -> machines.run(id, twice, new byte[0], 0));
+            // It may not have begun yet, and wait long for a connection.
+            while (!call.isDone()) {
+                RentedMachines.Result unused = apart(() -> machines.run(id, kill(mark) + "; sleep 1", new byte[0], 0));
+            }
             throw cancelled;
         }
         boolean tooLong = result.exitCode() == KILLED && System.nanoTime() - began >= seconds * 1_000_000_000;
@@ -93,12 +97,20 @@ final class MachineWork {
         });
     }
 
-    /** On another thread: an interrupt would close the connection to the machine, which other calls use too. */
     private static <T> T apart(Callable<T> work) throws IOException, InterruptedException {
+        return await(begin(work));
+    }
+
+    /** On another thread: an interrupt would close the connection, and leave the command running on the machine. */
+    private static <T> Future<T> begin(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
         Thread thread = new Thread(task, "work on a machine");
         thread.setDaemon(true);
         thread.start();
+        return task;
+    }
+
+    private static <T> T await(Future<T> task) throws IOException, InterruptedException {
         try {
             return task.get();
         } catch (ExecutionException e) {

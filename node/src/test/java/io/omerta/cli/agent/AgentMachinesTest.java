@@ -151,6 +151,16 @@ class AgentMachinesTest {
     }
 
     @Test
+    void aCommandThatIsCancelledBeforeItHasBegunIsEndedToo() throws Exception {
+        MachineWork work = new MachineWork(machines);
+
+        Thread.currentThread().interrupt();
+        assertThrows(InterruptedException.class, () -> work.run(id, "sleep 704; echo over", "", 800));
+
+        assertEquals(0, sleepers(704));
+    }
+
+    @Test
     void aMachineWhoseCallIsCancelledIsGivenBackAndCountsWithItsTime() throws Exception {
         List<String> locked = new ArrayList<>();
 
