@@ -43,7 +43,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (copy() != 0) {
+        if (!copy()) {
             throw new NodeRefusedException(
                     "not all was copied, for the reason above; what has arrived stays, and on a machine the"
                             + " last file may be cut short. A machine keeps its files in its --memory, or on its --disk");
@@ -51,8 +51,8 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         return CliExit.HELD.code();
     }
 
-    /** Gives the exit code of the first program that has failed, or 0. */
-    private int copy() throws InterruptedException {
+    /** Whether all has arrived. */
+    private boolean copy() throws InterruptedException {
         String to = paths.get(paths.size() - 1);
         List<String> from = paths.subList(0, paths.size() - 1);
         Matcher target = REMOTE.matcher(to);
@@ -74,12 +74,11 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         } catch (IOException e) {
             throw new InvalidInputException(to + ": this is no folder, and none can be made there");
         }
-        int exitCode = 0;
+        boolean whole = true;
         for (Map.Entry<Path, List<String>> folder : byFolder(remote).entrySet()) {
-            int own = fetch(sources.get(0).group(1), folder.getKey(), folder.getValue(), false, Path.of(to));
-            exitCode = exitCode == 0 ? own : exitCode;
+            whole &= fetch(sources.get(0).group(1), folder.getKey(), folder.getValue(), false, Path.of(to));
         }
-        return exitCode;
+        return whole;
     }
 
     /**
@@ -124,7 +123,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     }
 
     /** A link that is named stands for what it leads to; links within folders stay links. All becomes root's, whoever has it here. */
-    private int send(List<Source> sources, String id, Path to) throws InterruptedException {
+    private boolean send(List<Source> sources, String id, Path to) throws InterruptedException {
         Source.refuseTwins(sources);
         List<String> folders = new ArrayList<>();
         List<String> files = new ArrayList<>();
@@ -138,14 +137,14 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         }
         String folder = RentedMachines.quoted(to.toString());
         List<String> unpacking = ssh(id, "mkdir -p -- " + folder + " && tar -xof - -C " + folder);
-        int exitCode = send("-cf", folders, unpacking);
-        return exitCode == 0 ? send("-chf", files, unpacking) : exitCode;
+        return send("-cf", folders, unpacking) && send("-chf", files, unpacking);
     }
 
-    private static int send(String options, List<String> members, List<String> unpacking) throws InterruptedException {
+    private static boolean send(String options, List<String> members, List<String> unpacking)
+            throws InterruptedException {
         List<String> packing = new ArrayList<>(List.of("tar", options, "-"));
         packing.addAll(members);
-        return members.isEmpty() ? 0 : copy(packing, unpacking).first();
+        return members.isEmpty() || copy(packing, unpacking).areBothZero();
     }
 
     /** The names in each folder: BusyBox's tar looks for all in the last one that it is given. */
@@ -157,7 +156,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     }
 
     /** @param following whether links are followed; otherwise those among the names are fetched once more so */
-    private int fetch(String id, Path folder, List<String> names, boolean following, Path to)
+    private boolean fetch(String id, Path folder, List<String> names, boolean following, Path to)
             throws InterruptedException {
         StringBuilder packing = new StringBuilder(
                 "tar " + (following ? "-chf" : "-cf") + " - -C " + RentedMachines.quoted(folder.toString()));
@@ -166,7 +165,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         try (FetchedFiles fetched = new FetchedFiles(to)) {
             Exits exits = copy(ssh, fetched.unpacking());
             if (exits.ofReader() != 0) {
-                return exits.first(); // a file that has come in part must not replace one that is whole
+                return false; // a file that has come in part must not replace one that is whole
             }
             List<String> links = following ? List.of() : fetched.dropLinks(names);
             List<String> unasked = fetched.keep(names);
@@ -174,8 +173,8 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
                 throw new NodeRefusedException("the machine has also sent \"" + DeskClient.printable(unasked.get(0))
                         + "\", which was not asked for and is left out: do not trust what has come from it");
             }
-            int ofLinks = links.isEmpty() ? 0 : fetch(id, folder, links, true, to);
-            return exits.first() == 0 ? ofLinks : exits.first();
+            boolean hasLinked = links.isEmpty() || fetch(id, folder, links, true, to);
+            return exits.areBothZero() && hasLinked;
         } catch (IOException e) {
             throw new InvalidInputException("what has come cannot be put into " + to + ": " + FileTrouble.describe(e));
         }
@@ -188,9 +187,8 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
 
     /** The exit codes of a program and of the one that reads its output. */
     private record Exits(int ofWriter, int ofReader) {
-        /** The first that is not 0. */
-        int first() {
-            return ofWriter == 0 ? ofReader : ofWriter;
+        boolean areBothZero() {
+            return ofWriter == 0 && ofReader == 0;
         }
     }
 
