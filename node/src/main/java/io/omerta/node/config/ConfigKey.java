@@ -92,7 +92,7 @@ public record ConfigKey<T>(
             "start.listen",
             "duration, or 0 to ask nobody",
             "2 s",
-            "How long a start at least listens to what neighbours know of this node, before it signs anything.",
+            "How long a start at least listens to what neighbours know of this node and of the time, before it signs anything.",
             false,
             Quantity::millisOrZero);
 

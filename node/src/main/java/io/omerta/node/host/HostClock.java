@@ -1,7 +1,5 @@
 package io.omerta.node.host;
 
-import java.time.Instant;
-
 /** Port: the time of this computer. */
 public interface HostClock {
     /** Nanoseconds since 1970, as machines are told; may jump when the clock is set. */
@@ -10,19 +8,29 @@ public interface HostClock {
     /** Nanoseconds since some moment; only goes forward. */
     long elapsedNanos();
 
-    /** The system's clocks. */
-    static HostClock system() {
+    /** Grows by the time for which the computer sleeps, which {@link #elapsedNanos} leaves out, where that is known. May be slow. */
+    default long sleptNanos() {
+        return 0;
+    }
+
+    /** The same time now, and from now on one that is never set. */
+    default HostClock steady() {
+        long offset = wallNanos() - elapsedNanos();
         return new HostClock() {
             @Override
             public long wallNanos() {
-                Instant now = Instant.now();
-                return now.getEpochSecond() * 1_000_000_000 + now.getNano();
+                return elapsedNanos() + offset;
             }
 
             @Override
             public long elapsedNanos() {
-                return System.nanoTime();
+                return HostClock.this.elapsedNanos();
             }
         };
+    }
+
+    /** The system's clocks. */
+    static HostClock system() {
+        return new SystemClock();
     }
 }

@@ -156,7 +156,10 @@ final class MeshContext {
 
     private MachineCertificate certificate() {
         long now = surroundings.epochMillis();
-        if (certificate == null || certificate.notAfterMillis() < now + CERTIFICATE_MILLIS / 2) {
+        // Also after the clock was set back: others would take it for wrong as long as the certificate holds.
+        if (certificate == null
+                || certificate.notAfterMillis() < now + CERTIFICATE_MILLIS / 2
+                || certificate.notAfterMillis() > now + CERTIFICATE_MILLIS) {
             certificate = identity.certify(now + CERTIFICATE_MILLIS);
         }
         return certificate;

@@ -41,7 +41,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -81,14 +81,14 @@ public final class LivePeer implements AutoCloseable {
             return new Replay.Subject(peer, peer::fingerprint);
         }
 
-        /** A journal that leads to the same state, without what has ended. */
-        public List<byte[]> compacted(long nowNanos, List<byte[]> journal) {
+        /** A journal that leads to the same state, without what had ended when it was last written: no clock is believed for that. */
+        public List<byte[]> compacted(List<byte[]> journal) {
             return Peer.compacted(
                     setup(
                             RecordedPorts.unrecorded(),
                             new PeerNumbers(identity.peerId(), NUMBERS_MAX),
                             NoMachines.INSTANCE),
-                    nowNanos,
+                    lastWrittenMillis(journal) * 1_000_000,
                     journal);
         }
 
@@ -107,7 +107,7 @@ public final class LivePeer implements AutoCloseable {
                             NoMachines.INSTANCE),
                     PeerObserver.none());
             past.on(0, new Input.Start(journal), new NoEffects());
-            return past.chain().head().timeMillis();
+            return writtenMillis(past);
         }
 
         /** A journal that leads to the same chain, and to no session: what is left of a peer that may have forgotten something. */
@@ -159,12 +159,14 @@ public final class LivePeer implements AutoCloseable {
      * How a peer begins that asks its neighbours first.
      *
      * @param isCopy whether its disk may have been put back to an earlier state
+     * @param isClockConfirmed whether it may sign by its clock
      * @param begun is told on a thread of its own when the peer has begun to act
      * @param forked is told so when it must not, because others know another history of it
      */
     public record Caution(
             boolean isCopy,
             Recollection.Patience patience,
+            BooleanSupplier isClockConfirmed,
             Consumer<Recollection> begun,
             Consumer<Recollection> forked) {}
 
@@ -237,6 +239,12 @@ public final class LivePeer implements AutoCloseable {
         return new LivePeer(self, ports, book, caution);
     }
 
+    /** The time of a peer's last block or, if that is later, the one to which its books have come. */
+    public static long writtenMillis(Peer peer) {
+        long books = peer.money().map(money -> money.books().nowSeconds()).orElse(0L);
+        return Math.max(peer.chain().head().timeMillis(), 1_000 * books);
+    }
+
     private Life acting() {
         if (self.terms().metered() != null) {
             append(Peer.journalOfMoney(ports.journal().readAll(), self.believedMicros(), nowMillis()));
@@ -245,23 +253,25 @@ public final class LivePeer implements AutoCloseable {
         RecordedPorts recorded = recorder == null ? RecordedPorts.unrecorded() : recorder.ports();
         Peer peer = new Peer(self.setup(recorded, numbers, ports.compute()), book);
         Machine machine = recorder == null ? peer : recorder.recorded(peer, peer::fingerprint);
-        return new Life(peer, host(ports.journal(), ports.listener(), machine), null);
+        return new Life(peer, host(ports.clock(), ports.journal(), ports.listener(), machine), null);
     }
 
     private Life listening(Caution caution) {
         Peer past = new Peer(unrecorded(), PeerObserver.none());
         past.on(ports.clock().wallNanos(), new Input.Start(ports.journal().readAll()), new NoEffects());
-        Recollection recollection = new Recollection(new Recollection.Setup(
-                self.identity(),
-                past.chain(),
-                caution.isCopy(),
-                numbers,
-                asker -> {
-                    synchronized (past) {
-                        return Recall.of(past, asker);
-                    }
-                },
-                caution.patience()));
+        Recollection recollection = new Recollection(
+                new Recollection.Setup(
+                        self.identity(),
+                        past.chain(),
+                        caution.isCopy(),
+                        numbers,
+                        asker -> {
+                            synchronized (past) {
+                                return Recall.of(past, asker);
+                            }
+                        },
+                        caution.patience()),
+                caution.isClockConfirmed());
         HostListener listener = new HostListener() {
             @Override
             public void emitted(String event, byte[] detail) {
@@ -275,14 +285,16 @@ public final class LivePeer implements AutoCloseable {
                 ports.listener().failed(cause);
             }
         };
-        return new Life(past, host(new InMemoryJournal(), listener, recollection), recollection);
+        // It only measures how long it waits, and the clock may be set meanwhile.
+        return new Life(
+                past, host(ports.clock().steady(), new InMemoryJournal(), listener, recollection), recollection);
     }
 
     private Peer.Setup unrecorded() {
         return self.setup(RecordedPorts.unrecorded(), numbers, NoMachines.INSTANCE);
     }
 
-    private LiveHost host(Journal journal, HostListener listener, Machine machine) {
+    private LiveHost host(HostClock clock, Journal journal, HostListener listener, Machine machine) {
         return LiveHost.start(
                 new LiveHost.Setup(
                         "peer " + self.identity().peerId().toHex().substring(0, 8),
@@ -290,7 +302,7 @@ public final class LivePeer implements AutoCloseable {
                         HostLimits.DEFAULT,
                         INPUTS_MAX,
                         INPUT_BYTES_MAX,
-                        ports.clock(),
+                        clock,
                         journal,
                         new ToLink(),
                         listener),
@@ -333,7 +345,8 @@ public final class LivePeer implements AutoCloseable {
         }
     }
 
-    private long nowMillis() {
+    /** The time by which the peer goes. */
+    public long nowMillis() {
         return Math.floorDiv(ports.clock().wallNanos(), 1_000_000);
     }
 
@@ -389,7 +402,7 @@ public final class LivePeer implements AutoCloseable {
     }
 
     /** Looks at the peer between two inputs. */
-    public <T> Future<T> look(Function<Peer, T> question) {
+    public <T> CompletableFuture<T> look(Function<Peer, T> question) {
         Life now = life;
         CompletableFuture<T> answer = now.host().look(() -> now.answer(question));
         // Between listening and acting no host runs, but there is still the past.

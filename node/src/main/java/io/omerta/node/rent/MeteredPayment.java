@@ -97,7 +97,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                         purchase.provider(),
                         new Value.Int(purchase.amountMicros()),
                         new Value.Int(purchase.microsPerHour()),
-                        new Value.Timestamp(System.currentTimeMillis() + usedMillis + START_MILLIS),
+                        new Value.Timestamp(peer.nowMillis() + usedMillis + START_MILLIS),
                         meters));
     }
 

@@ -33,6 +33,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,7 @@ public final class Office implements ComputePort, AutoCloseable {
     private final @Nullable Rentals rentals;
     private final ExecutorService answering = Executors.newFixedThreadPool(ANSWERS_AT_ONCE, task -> daemon(task));
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> daemon(task));
+    private volatile LongSupplier nowMillis = System::currentTimeMillis;
     private volatile @Nullable UdpMesh mesh;
     private volatile @Nullable Tenant tenant;
     private volatile @Nullable Jobs jobs;
@@ -195,6 +197,7 @@ public final class Office implements ComputePort, AutoCloseable {
      */
     public void serve(UdpMesh opened, LivePeer peer, PeerId self, Path socket) throws IOException {
         mesh = opened;
+        nowMillis = peer::nowMillis;
         Tenant mine = new Tenant(
                 new Tenant.Ports(
                         self,
@@ -203,7 +206,8 @@ public final class Office implements ComputePort, AutoCloseable {
                         setup.neighbours(),
                         this::obstacle,
                         tunnels,
-                        setup.names()),
+                        setup.names(),
+                        peer::nowMillis),
                 images,
                 setup.folder().resolve("rented"));
         tenant = mine;
@@ -306,7 +310,7 @@ public final class Office implements ComputePort, AutoCloseable {
         return rentals != null
                 && (landlord == null
                         ? refusesProcess(consumer, session).isEmpty()
-                        : landlord.awaits(session, consumer, untilMillis - System.currentTimeMillis()));
+                        : landlord.awaits(session, consumer, untilMillis - nowMillis.getAsLong()));
     }
 
     @Override

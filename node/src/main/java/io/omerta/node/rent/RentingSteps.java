@@ -84,7 +84,7 @@ public final class RentingSteps {
                     wish.allow(),
                     wish.network(),
                     number,
-                    System.currentTimeMillis(),
+                    ports.nowMillis().getAsLong(),
                     wish.start().userData());
             boolean up = false;
             try {

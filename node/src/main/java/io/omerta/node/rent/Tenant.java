@@ -33,6 +33,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -44,6 +45,7 @@ public final class Tenant implements AutoCloseable {
      * What the tenant rests on.
      *
      * @param obstacle why a peer cannot be reached, for people; empty if that is not known
+     * @param nowMillis the time of the peer that pays
      */
     public record Ports(
             PeerId self,
@@ -52,7 +54,8 @@ public final class Tenant implements AutoCloseable {
             Supplier<List<PeerId>> neighbours,
             Function<PeerId, String> obstacle,
             Tunnels tunnels,
-            Names names) {}
+            Names names,
+            LongSupplier nowMillis) {}
 
     static final String SILENT = "the provider does not answer";
 
@@ -110,7 +113,8 @@ public final class Tenant implements AutoCloseable {
                 bills.read(rented.session());
                 Payment.Stage stage = standing(rented).stage();
                 // Of an old session the journal may say nothing any more.
-                boolean isGone = stage == Payment.Stage.LOCKING && isOld(rented, System.currentTimeMillis());
+                boolean isGone = stage == Payment.Stage.LOCKING
+                        && isOld(rented, ports.nowMillis().getAsLong());
                 if (stage != Payment.Stage.OVER && !isGone) {
                     Tenancy tenancy = tenancy(rented);
                     tenancy.unwanted = holders.isUnkept(rented.session());
@@ -294,7 +298,7 @@ public final class Tenant implements AutoCloseable {
                 .leave(
                         rented.session(),
                         Credits.price(rented.microsPerHour(), rented.seconds()),
-                        System.currentTimeMillis() + rented.seconds() * 1_000);
+                        ports.nowMillis().getAsLong() + rented.seconds() * 1_000);
     }
 
     /** Begins to be the network of a machine, which is on the disk before money is. */
@@ -325,7 +329,7 @@ public final class Tenant implements AutoCloseable {
 
     /** All machines that are rented, or were until lately. */
     public List<Rented> list() {
-        long nowMillis = System.currentTimeMillis();
+        long nowMillis = ports.nowMillis().getAsLong();
         return known.values().stream()
                 .filter(rented -> !isOld(rented, nowMillis))
                 .sorted(Comparator.comparingLong(Rented::sinceMillis))
@@ -452,7 +456,7 @@ public final class Tenant implements AutoCloseable {
 
     /** Ends what is over or unwanted. To be called every second or so. */
     public void look() {
-        long nowMillis = System.currentTimeMillis();
+        long nowMillis = ports.nowMillis().getAsLong();
         for (Tenancy tenancy : List.copyOf(tenancies.values())) {
             Payment.Stage stage = standing(tenancy.rented).stage();
             if (holders.hasLeft(tenancy.rented.session())) {

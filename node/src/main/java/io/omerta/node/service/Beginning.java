@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import io.omerta.node.host.GuardedClock;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
@@ -8,6 +9,7 @@ import io.omerta.protocol.chain.SignedHeader;
 import io.omerta.protocol.peer.Recollection;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Sees to it that an identity goes on where it has stopped, whatever has happened to its folder meanwhile. */
@@ -34,6 +36,8 @@ final class Beginning {
     /**
      * Starts the peer, which listens first.
      *
+     * @param clock is guarded when the peer begins to act
+     * @param isClockConfirmed guards it if the neighbours agree
      * @param begun is called when it acts
      * @param refused is told if it must never act
      */
@@ -41,9 +45,12 @@ final class Beginning {
             LivePeer.Self self,
             LivePeer.Ports ports,
             SessionBook book,
+            GuardedClock clock,
+            BooleanSupplier isClockConfirmed,
             Runnable begun,
             Consumer<NodeRefusedException> refused) {
         if (!isCopy && listeningMillis == 0) {
+            clock.guard();
             LivePeer peer = LivePeer.start(self, ports, book);
             origin.settle();
             begun.run();
@@ -61,6 +68,7 @@ final class Beginning {
                         isCopy,
                         new Recollection.Patience(
                                 listening, ANSWERS * listening, COPY * listening, STRANGERS * listening),
+                        isClockConfirmed,
                         done -> {
                             origin.settle();
                             if (done.isCopy()) {

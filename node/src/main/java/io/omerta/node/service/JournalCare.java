@@ -25,11 +25,11 @@ final class JournalCare implements ShrinkingJournal.Listener {
     }
 
     /** Drops all that has ended if the journal is long, and gives one that drops ended sessions while the node runs. */
-    ShrinkingJournal begin(FileJournal journal, long nowNanos) {
+    ShrinkingJournal begin(FileJournal journal) {
         long before = journal.bytes();
         if (before > bytesMax) {
             log.info("compacting the journal", "bytes", "" + before);
-            journal.replace(self.get().compacted(nowNanos, thinned(journal.snapshot(), Long.MAX_VALUE)));
+            journal.replace(self.get().compacted(thinned(journal.snapshot(), Long.MAX_VALUE)));
             shortened(before, journal.bytes());
         }
         return new ShrinkingJournal(

@@ -1,72 +1,159 @@
 package io.omerta.node.service;
 
-import io.omerta.node.host.HostClock;
+import io.omerta.node.host.GuardedClock;
+import io.omerta.node.host.GuardedClock.Reading;
+import io.omerta.node.ops.EventLog;
 import io.omerta.node.udp.UdpMesh;
-import io.omerta.protocol.gossip.GossipNode;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
-import java.util.Map;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
-/** Asks the neighbours for their time. That of earlier versions stays unknown. */
+/** Asks the neighbours for their time, and lets the node's clock take the computer's only by their word. */
 final class NeighbourClocks implements AutoCloseable {
     /** Who is new is asked at the next look. */
     private static final int LOOKS_BETWEEN_QUESTIONS = 20;
 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final UdpMesh mesh;
     private final Neighbours neighbours;
-    private final HostClock clock;
-    private final Map<PeerId, Long> offsetsNanos = new ConcurrentHashMap<>();
+    private final GuardedClock clock;
+    private final Function<PeerId, CompletableFuture<Long>> weights;
+    private final EventLog log;
+    private final ClockVotes votes = new ClockVotes();
     private final Set<PeerId> asked = ConcurrentHashMap.newKeySet();
     private final Recurring asking;
-    private int looks;
 
-    NeighbourClocks(UdpMesh mesh, Neighbours neighbours, HostClock clock) {
+    // Of the thread that looks.
+    private int looks;
+    private long jumps;
+    private boolean wasHeld;
+
+    /** @param weights what the word of a neighbour weighs */
+    NeighbourClocks(
+            UdpMesh mesh,
+            Neighbours neighbours,
+            GuardedClock clock,
+            Function<PeerId, CompletableFuture<Long>> weights,
+            EventLog log) {
         this.mesh = mesh;
         this.neighbours = neighbours;
         this.clock = clock;
-        mesh.setClock(clock::wallNanos);
+        this.weights = weights;
+        this.log = log;
+        mesh.setClock(clock::toldNanos);
         this.asking = new Recurring("clocks", BETWEEN_LOOKS, BETWEEN_LOOKS, this::look);
     }
 
-    private void look() {
-        asked.removeIf(peer -> !neighbours.areConnected(peer));
-        offsetsNanos.keySet().removeIf(peer -> !neighbours.areConnected(peer));
-        boolean all = looks++ % LOOKS_BETWEEN_QUESTIONS == 0;
-        for (PeerId peer : neighbours.connected()) {
-            if (asked.add(peer) || all) {
-                ask(peer);
-            }
+    /** @throws NodeRefusedException if the clock is behind what was written */
+    static void requireNotBehind(long nowMillis, long writtenMillis) {
+        if (nowMillis < writtenMillis - ClockVotes.SKEW_NANOS / 1_000_000) {
+            throw NodeRefusedException.passing(
+                    "the clock says " + Instant.ofEpochMilli(nowMillis)
+                            + ", but this node has written something at " + Instant.ofEpochMilli(writtenMillis)
+                            + "; set the clock and start again. If it is right now and was ahead then, the node has to wait"
+                            + " for that time",
+                    null);
         }
     }
 
-    private void ask(PeerId peer) {
-        long asked = clock.wallNanos();
-        var unused = mesh.time(peer, PATIENCE).thenAccept(theirs -> {
-            long now = clock.wallNanos();
-            long offset = theirs - asked - (now - asked) / 2;
-            offsetsNanos.put(peer, offset);
-            if (Math.abs(offset) > GossipNode.CLOCK_SKEW_MILLIS * NANOS_PER_MILLI) {
-                neighbours.clockDiffers(peer);
-            } else {
-                neighbours.clockAgrees(peer);
-            }
-        });
+    /** Whether a node that has started may sign by the computer's clock, which is guarded from then on. */
+    boolean confirm() {
+        askTheNew();
+        Reading now = clock.read();
+        return votes.isNotAhead(now) && clock.guard(now);
     }
 
-    /** By how much the neighbours' clocks are ahead of this one, the middle one of them; nothing if none has told. */
+    private void look() {
+        Reading now = clock.read();
+        votes.keep(neighbours::areConnected);
+        boolean all = looks++ % LOOKS_BETWEEN_QUESTIONS == 0 || now.jumps() != jumps;
+        jumps = now.jumps();
+        asked.removeIf(peer -> all || !neighbours.areConnected(peer));
+        if (now.isHeld()) {
+            judge(now);
+        } else if (wasHeld) {
+            log.info("this node goes by the computer's clock again");
+        }
+        wasHeld = now.isHeld();
+        askTheNew();
+    }
+
+    private void judge(Reading now) {
+        if (!wasHeld) {
+            log.warn(
+                    "the computer's clock has jumped; the node follows it if its neighbours do",
+                    "from",
+                    text(now.ownNanos()),
+                    "to",
+                    text(now.computerNanos()));
+        }
+        ClockVotes.Verdict verdict = votes.between(now);
+        if (verdict == ClockVotes.Verdict.COMPUTER) {
+            clock.guard(now);
+        } else if (verdict == ClockVotes.Verdict.OWN && clock.confirm(now)) {
+            log.warn(
+                    "the computer's clock is wrong: set it before the next start. The node goes on by its own",
+                    "its neighbours say",
+                    text(now.ownNanos()));
+        }
+    }
+
+    private void askTheNew() {
+        neighbours.connected().stream().filter(asked::add).forEach(this::ask);
+    }
+
+    private void ask(PeerId peer) {
+        Reading then = clock.read();
+        var unused = mesh.time(peer, PATIENCE)
+                .thenCompose(theirs -> take(peer, theirs, then))
+                .exceptionally(failure -> {
+                    asked.remove(peer);
+                    return null;
+                });
+    }
+
+    private CompletableFuture<Void> take(PeerId peer, OptionalLong answer, Reading asking) {
+        if (answer.isEmpty()) {
+            votes.cannotTell(peer);
+            return CompletableFuture.completedFuture(null);
+        }
+        long theirs = answer.getAsLong() - (clock.elapsedNanos() - asking.elapsedNanos()) / 2;
+        // Who has the time that the computer has jumped to is about to be followed, or outvoted.
+        if (ClockVotes.agree(theirs, asking.ownNanos())) {
+            neighbours.clockAgrees(peer);
+        } else if (!ClockVotes.agree(theirs, asking.computerNanos())) {
+            neighbours.clockDiffers(peer);
+        }
+        return weights.apply(peer).thenAccept(weight -> votes.told(peer, theirs, weight, asking));
+    }
+
+    /** By how much the neighbours' clocks are ahead of the computer's, the middle one of them; nothing if none has told. */
     OptionalLong offsetNanos() {
-        long[] offsets = offsetsNanos.values().stream()
-                .mapToLong(Long::longValue)
-                .sorted()
-                .toArray();
-        return offsets.length == 0 ? OptionalLong.empty() : OptionalLong.of(offsets[offsets.length / 2]);
+        return votes.aheadNanos(clock.read());
+    }
+
+    /** What keeps the node from dealing although its clock is right. */
+    Optional<String> trouble() {
+        long now = clock.wallNanos();
+        long latest = clock.latestNanos();
+        return latest > now + ClockVotes.SKEW_NANOS
+                ? Optional.of(
+                        "this node has run with a clock that was ahead, and its books do not go back: it neither pays"
+                                + " nor is paid until " + text(latest))
+                : Optional.empty();
+    }
+
+    private static String text(long nanos) {
+        return Instant.EPOCH.plusNanos(nanos).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
     @Override

@@ -36,7 +36,7 @@ final class NodeAdmin implements AdminSocket.Handler {
     private static final int BLOCKS_USUAL = 10;
 
     private final RunningNode node;
-    private final Instant since = Instant.now();
+    private final long sinceNanos = System.nanoTime();
 
     NodeAdmin(RunningNode node) {
         this.node = node;
@@ -93,7 +93,9 @@ final class NodeAdmin implements AdminSocket.Handler {
         answer.put("short_id", ShortPeerId.of(node.peerId()).hex());
         answer.put("network", node.folder().network().networkId());
         answer.put("port", node.port());
-        answer.put("uptime_seconds", Duration.between(since, Instant.now()).toSeconds());
+        answer.put(
+                "uptime_seconds",
+                Duration.ofNanos(System.nanoTime() - sinceNanos).toSeconds());
         answer.put(
                 "peers_connected",
                 mesh.peers().stream().filter(MeshStatus.Peer::connected).count());

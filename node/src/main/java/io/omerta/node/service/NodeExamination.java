@@ -77,7 +77,7 @@ public final class NodeExamination {
                 List<byte[]> journal = Files.exists(folder.journal())
                         ? FileJournal.read(folder.journal(), folder.synced())
                         : List.of();
-                RunningNode.requireSaneClock(
+                NeighbourClocks.requireNotBehind(
                         System.currentTimeMillis(),
                         RunningNode.self(folder, identity, config).lastWrittenMillis(journal));
             });

@@ -4,6 +4,7 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.host.GuardedClock;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.host.HostListener;
 import io.omerta.node.identity.Identity;
@@ -25,6 +26,7 @@ import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.gossip.GossipRefusal;
 import io.omerta.protocol.host.Rejection;
+import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.peer.Recollection;
@@ -37,7 +39,6 @@ import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -61,11 +62,9 @@ public final class RunningNode implements AutoCloseable {
     public record Start(
             NodeFolder folder, NodeConfig config, char @Nullable [] passphrase, HostClock clock, EventLog log) {}
 
-    /** By how much the clock may be behind what the node has written. */
-    private static final long CLOCK_BEHIND_MILLIS = 120_000;
-
     private final Start start;
     private final EventLog log;
+    private final GuardedClock clock;
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Counter rejections = NodeMetrics.rejections(registry);
     private final SessionBook book = new SessionBook();
@@ -87,6 +86,7 @@ public final class RunningNode implements AutoCloseable {
         this.start = start;
         this.config = start.config();
         this.log = start.log();
+        this.clock = new GuardedClock(start.clock());
         this.names = start.folder().names();
         this.neighbours = new Neighbours(names, log, this::meetTwin);
         try {
@@ -99,8 +99,8 @@ public final class RunningNode implements AutoCloseable {
             }
             this.identity = folder.identity(start.passphrase(), new SecureRandom());
             LivePeer.Self self = self(folder, identity, config);
-            ShrinkingJournal journal = new JournalCare(this::ownPeer, config.get(ConfigKey.JOURNAL_BYTES), log)
-                    .begin(file, start.clock().wallNanos());
+            ShrinkingJournal journal =
+                    new JournalCare(this::ownPeer, config.get(ConfigKey.JOURNAL_BYTES), log).begin(file);
             this.office = opened(Office.open(officeSetup(), book));
             book.onFirst(PeerRefusal.ANOTHER_SELF.label(), this::doubt);
             book.onGossipRefused((from, reason) -> {
@@ -113,16 +113,23 @@ public final class RunningNode implements AutoCloseable {
                             + " sessions of version 1 and has to be upgraded, or it still listens after a restore",
                     "peer",
                     names.text(peer)));
-            LivePeer.Ports ports = new LivePeer.Ports(journal, recorder(), office, start.clock(), new Ears());
+            LivePeer.Ports ports = new LivePeer.Ports(journal, recorder(), office, clock, new Ears());
             this.beginning = new Beginning(folder.origin(), config.get(ConfigKey.LISTENING_MILLIS), log);
             CompletableFuture<Void> acting = new CompletableFuture<>();
-            this.peer = opened(beginning.start(self, ports, book, () -> acting.complete(null), this::end));
-            requireSaneClock(
-                    Math.floorDiv(start.clock().wallNanos(), 1_000_000),
-                    look(known -> known.chain().head().timeMillis()));
+            CompletableFuture<NeighbourClocks> asking = new CompletableFuture<>();
+            this.peer = opened(beginning.start(
+                    self,
+                    ports,
+                    book,
+                    clock,
+                    () -> asking.isDone() && asking.join().confirm(),
+                    () -> acting.complete(null),
+                    this::end));
+            NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
             this.mesh = peer.connect(this::openMesh);
             mesh.use(folder.networkKeys().all());
-            this.clocks = opened(new NeighbourClocks(mesh, neighbours, start.clock()));
+            this.clocks = opened(new NeighbourClocks(mesh, neighbours, clock, this::weightMicros, log));
+            asking.complete(clocks);
             opened(Company.keep(peer, mesh, neighbours));
             new NodeMetrics(registry, this).watch(journal::bytes, office);
             serveHttp();
@@ -177,6 +184,11 @@ public final class RunningNode implements AutoCloseable {
                 return true;
             });
         }
+    }
+
+    /** As in its money: one great partner does not decide alone. */
+    private CompletableFuture<Long> weightMicros(PeerId neighbour) {
+        return peer.look(known -> Math.min(believedMicros(known, neighbour), MoneySetup.INTRODUCED_MICROS));
     }
 
     private static long believedMicros(Peer known, PeerId neighbour) {
@@ -245,17 +257,6 @@ public final class RunningNode implements AutoCloseable {
         return opened(Recorder.begin(file, config.get(ConfigKey.RECORDING_BYTES)));
     }
 
-    /** @throws NodeRefusedException if the clock is behind what was written */
-    static void requireSaneClock(long nowMillis, long writtenMillis) {
-        if (nowMillis < writtenMillis - CLOCK_BEHIND_MILLIS) {
-            throw NodeRefusedException.passing(
-                    "the clock says " + Instant.ofEpochMilli(nowMillis)
-                            + ", but this node has written something at " + Instant.ofEpochMilli(writtenMillis)
-                            + "; set the clock and start again",
-                    null);
-        }
-    }
-
     private UdpMesh openMesh(LinkListener listener) {
         try {
             return UdpMesh.open(
@@ -296,6 +297,7 @@ public final class RunningNode implements AutoCloseable {
                     .map(state -> state == Recollection.State.ALONE ? Recollection.State.ASKING : state)
                     .ifPresent(state -> troubles.add(state.meaning()));
         }
+        clocks.trouble().ifPresent(troubles::add);
         troubles.addAll(office.troubles());
         return troubles;
     }
@@ -338,7 +340,7 @@ public final class RunningNode implements AutoCloseable {
         mesh.use(folder().networkKeys().all());
     }
 
-    /** By how much most neighbours' clocks are ahead of this one, if it is known. */
+    /** By how much most neighbours' clocks are ahead of the computer's, if it is known. */
     OptionalLong clockOffsetNanos() {
         return clocks.offsetNanos();
     }

@@ -2,10 +2,16 @@ package io.omerta.node.udp;
 
 import io.omerta.node.mesh.Surroundings;
 import java.security.SecureRandom;
+import java.util.function.LongSupplier;
 
 /** The real ones. */
 final class SystemSurroundings implements Surroundings {
     private final SecureRandom random = new SecureRandom();
+    private final LongSupplier wallNanos;
+
+    SystemSurroundings(LongSupplier wallNanos) {
+        this.wallNanos = wallNanos;
+    }
 
     @Override
     public void random(byte[] bytes) {
@@ -14,6 +20,6 @@ final class SystemSurroundings implements Surroundings {
 
     @Override
     public long epochMillis() {
-        return System.currentTimeMillis();
+        return Math.floorDiv(wallNanos.getAsLong(), 1_000_000);
     }
 }

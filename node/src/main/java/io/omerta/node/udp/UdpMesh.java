@@ -21,6 +21,7 @@ import io.omerta.node.link.Link;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.mesh.MeshCore;
 import io.omerta.node.mesh.MeshStatus;
+import io.omerta.node.mesh.Surroundings;
 import io.omerta.node.relay.RelayLimits;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -75,7 +77,8 @@ public final class UdpMesh implements Link {
         this.datagramBytesMax = settings.mesh().datagramBytesMax();
         this.channel = channel;
         this.effects = new EffectsOnSocket(channel, listener, this::respond, this::openSocket);
-        this.core = new MeshCore(identity, network, settings.mesh(), new SystemSurroundings(), effects, now());
+        Surroundings surroundings = new SystemSurroundings(() -> effects.wallNanos.getAsLong());
+        this.core = new MeshCore(identity, network, settings.mesh(), surroundings, effects, now());
         this.seeds = new Seeds(settings, this::run, listener::hostUnknown);
     }
 
@@ -222,18 +225,17 @@ public final class UdpMesh implements Link {
         run(() -> core.use(keys));
     }
 
-    /** Sets the clock by which others are told the time, in nanoseconds since 1970. */
+    /** Sets the clock by which things expire and others are told the time, in nanoseconds since 1970. */
     public void setClock(LongSupplier wallNanos) {
         effects.wallNanos = wallNanos;
     }
 
-    /** Asks a peer for its time; nothing comes of earlier versions. */
-    public CompletableFuture<Long> time(PeerId peer, Duration patience) {
+    /** Asks a peer for its time; earlier versions tell none. */
+    public CompletableFuture<OptionalLong> time(PeerId peer, Duration patience) {
         return request(peer, EffectsOnSocket.TIME, patience)
-                .thenCompose(answer -> answer.length == Long.BYTES
-                        ? CompletableFuture.completedFuture(
-                                ByteBuffer.wrap(answer).getLong())
-                        : CompletableFuture.failedFuture(new IllegalStateException("the peer tells no time")));
+                .thenApply(answer -> answer.length == Long.BYTES
+                        ? OptionalLong.of(ByteBuffer.wrap(answer).getLong())
+                        : OptionalLong.empty());
     }
 
     /** Relays with other limits from now on. */

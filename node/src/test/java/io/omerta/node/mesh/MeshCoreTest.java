@@ -267,6 +267,20 @@ class MeshCoreTest {
     }
 
     @Test
+    void aClockThatWasAheadIsNotHeldAgainstItsOwner() {
+        SimulatedNode a = SimulatedNode.at(network, 1);
+        SimulatedNode b = SimulatedNode.at(network, 2);
+        a.clockErrorMillis = 1_000 * 3_600_000L;
+        b.knows(a);
+        network.runFor(SECOND);
+        assertTrue(b.clocksDiffer);
+        a.clockErrorMillis = 0;
+        SimulatedNode c = SimulatedNode.at(network, 3);
+        connect(a, c);
+        assertFalse(c.clocksDiffer);
+    }
+
+    @Test
     void aClockThatIsAMinuteOffIsGoodEnough() {
         SimulatedNode a = SimulatedNode.at(network, 1);
         SimulatedNode b = SimulatedNode.at(network, 2);

@@ -21,7 +21,8 @@ final class LoneTenant {
                         List::of,
                         peer -> "",
                         tunnels,
-                        name -> List.of()),
+                        name -> List.of(),
+                        System::currentTimeMillis),
                 new ImageStore(folder.resolve("images")),
                 folder);
     }

@@ -68,7 +68,8 @@ class PricesTest {
                         () -> List.copyOf(offers.keySet()),
                         peer -> "",
                         tunnels,
-                        name -> List.of()),
+                        name -> List.of(),
+                        System::currentTimeMillis),
                 images,
                 folder);
     }

@@ -179,7 +179,8 @@ public final class GossipNode {
     private void restore(byte[] entry, long nowMillis, GossipEffects effects) {
         if (JournalEntry.CODEC.parse(entry) instanceof Parsed.Read<JournalEntry> read) {
             Arrival arrival = new Arrival(self, read.record().receivedMillis(), true);
-            admit(read.record().item(), arrival, nowMillis, effects);
+            // What was taken once is not of the future, whatever the clock says now.
+            admit(read.record().item(), arrival, Math.max(nowMillis, arrival.receivedMillis()), effects);
         }
     }
 

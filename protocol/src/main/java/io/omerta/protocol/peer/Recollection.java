@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,8 @@ public final class Recollection implements Machine {
                 "this folder was copied or restored, and no neighbour knows its chain: the node waits for one who does,"
                         + " by default for ten minutes",
                 false),
+        /** What is signed with a clock that is ahead cannot be taken back. */
+        CLOCK_IN_DOUBT("the neighbours have not confirmed this node's clock, which may be ahead", false),
         /** The chain is as long as others know it. */
         WHOLE("the chain is whole", true),
         /** Others know another history. */
@@ -116,6 +119,7 @@ public final class Recollection implements Machine {
     }
 
     private final Setup setup;
+    private final BooleanSupplier isClockConfirmed;
     private final SegmentVerifier segments;
     private final TreeMap<PeerId, Telling> neighbours = new TreeMap<>();
     private final List<Block> added = new ArrayList<>();
@@ -132,7 +136,13 @@ public final class Recollection implements Machine {
     private State state = State.ALONE;
 
     public Recollection(Setup setup) {
+        this(setup, () -> true);
+    }
+
+    /** @param isClockConfirmed is asked when nothing else is left to wait for, until it says yes */
+    public Recollection(Setup setup, BooleanSupplier isClockConfirmed) {
         this.setup = setup;
+        this.isClockConfirmed = isClockConfirmed;
         this.chain = setup.chain();
         this.known = new LinkedHashSet<>(
                 setup.recalled().apply(setup.identity().peerId()).statements());
@@ -391,6 +401,6 @@ public final class Recollection implements Machine {
         if (isCopy && !isKnown && waited < patience.strangersMillis()) {
             return State.AMONG_STRANGERS;
         }
-        return State.WHOLE;
+        return isClockConfirmed.getAsBoolean() ? State.WHOLE : State.CLOCK_IN_DOUBT;
     }
 }
