@@ -5,6 +5,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.StandardOutput;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.InvalidConfigException;
+import io.omerta.node.file.TemporaryFiles;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.store.JournalException;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -56,7 +58,12 @@ final class Failures {
             print(String.valueOf(failure.getMessage()));
             return CliExit.TRY_AGAIN.code();
         }
-        return isForUsers(failure) ? invalidInput(failure) : internal(failure, arguments);
+        if (isForUsers(failure)) {
+            return invalidInput(failure);
+        }
+        Optional<String> noRoom = TemporaryFiles.trouble(failure);
+        noRoom.ifPresent(this::print);
+        return noRoom.isPresent() ? CliExit.INVALID_INPUT.code() : internal(failure, arguments);
     }
 
     /** A command has ended with {@code code}, but not all that it printed has arrived. That is no success. */

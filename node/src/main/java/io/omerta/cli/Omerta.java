@@ -54,6 +54,7 @@ public final class Omerta implements Callable<Integer> {
     public static void main(String[] arguments) {
         int code = CliExit.INTERNAL_ERROR.code();
         try {
+            findHome();
             StandardOutput out = new StandardOutput();
             Terminal terminal = Terminal.ofProcess(out);
             System.setOut(System.err); // standard output belongs to results; DSOL's loggers, for one, write to it
@@ -65,6 +66,14 @@ public final class Omerta implements Callable<Integer> {
             System.err.println(unreported); // apart, as joining texts may load classes for which there is no room
         } finally {
             System.exit(code); // left to itself, Java would end with the code of a violation
+        }
+    }
+
+    /** Java gives a user without a name, as containers have them, the home "?": keys would lie wherever a command is given. */
+    private static void findHome() {
+        if (System.getProperty("user.home", "?").equals("?")) {
+            String home = System.getenv().getOrDefault("HOME", "");
+            System.setProperty("user.home", home.startsWith("/") ? home : "/nonexistent");
         }
     }
 

@@ -140,6 +140,31 @@ class LauncherTest {
     }
 
     @Test
+    void temporaryFilesGoWhereTheSurroundingsSay() throws Exception {
+        String start = " ./omerta run scenario.yaml";
+
+        assertTrue(inShell("TMPDIR=$PWD" + start).out().contains("-Djava.io.tmpdir=" + home));
+        assertFalse(inShell("TMPDIR=$PWD/none" + start).out().contains("tmpdir"));
+        assertFalse(inShell("TMPDIR=$PWD JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=/tmp" + start)
+                .out()
+                .contains("-Djava.io.tmpdir=" + home));
+    }
+
+    @Test
+    void aFolderThatIsGoneIsNoViolation() throws Exception {
+        Ended ended = inShell("program=$PWD/omerta; mkdir gone; cd gone; rmdir ../gone; \"$program\"");
+
+        assertEquals(3, ended.code(), ended.err());
+        assertTrue(ended.err().contains("the current folder has been removed"), ended.err());
+    }
+
+    private Ended inShell(String line) throws IOException, InterruptedException {
+        Path script = Files.writeString(home.resolve("script"), "#!/bin/sh\n" + line + "\n");
+        assertTrue(script.toFile().setExecutable(true));
+        return await(start(script));
+    }
+
+    @Test
     void theFirstStartBuildsAndSaysSoOnStandardError() throws Exception {
         Ended ended = await(start(home.resolve("omerta")));
 

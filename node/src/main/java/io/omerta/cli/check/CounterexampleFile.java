@@ -48,7 +48,7 @@ public record CounterexampleFile(List<String> arguments, List<String> moves) {
                 }
             }
         } catch (IOException e) {
-            throw new InvalidInputException(file + ": error: cannot be read: " + e.getMessage(), e);
+            throw new InvalidInputException(file + ": error: cannot be read: " + FileTrouble.reason(e), e);
         }
         if (arguments.isEmpty() || moves.isEmpty()) {
             throw new InvalidInputException(file + ": error: there is no counterexample in it; give a " + NAME

@@ -1,5 +1,6 @@
 package io.omerta.cli.cluster;
 
+import io.omerta.node.file.FileTrouble;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -214,7 +215,7 @@ public final class Follower {
             try {
                 Files.deleteIfExists(study.folder().resolve(part + EXIT_CODE));
             } catch (IOException e) {
-                throw new InvalidInputException("cannot write to " + study.folder() + ": " + e.getMessage(), e);
+                throw new InvalidInputException("cannot write to " + study.folder() + ": " + FileTrouble.reason(e), e);
             }
         }
     }
@@ -243,7 +244,7 @@ public final class Follower {
         try {
             Files.write(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new InvalidInputException("cannot write " + file + ": " + e.getMessage(), e);
+            throw new InvalidInputException("cannot write " + file + ": " + FileTrouble.reason(e), e);
         }
     }
 }

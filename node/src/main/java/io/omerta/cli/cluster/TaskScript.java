@@ -1,5 +1,6 @@
 package io.omerta.cli.cluster;
 
+import io.omerta.node.file.FileTrouble;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,7 @@ final class TaskScript {
         try {
             return Files.createDirectories(logs);
         } catch (IOException e) {
-            throw new InvalidInputException("cannot make " + logs + ": " + e.getMessage(), e);
+            throw new InvalidInputException("cannot make " + logs + ": " + FileTrouble.reason(e), e);
         }
     }
 
@@ -54,7 +55,7 @@ final class TaskScript {
         try {
             return Files.write(file, text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new InvalidInputException("cannot write " + file + ": " + e.getMessage(), e);
+            throw new InvalidInputException("cannot write " + file + ": " + FileTrouble.reason(e), e);
         }
     }
 }

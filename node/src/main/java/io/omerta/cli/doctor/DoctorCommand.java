@@ -71,6 +71,7 @@ public final class DoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
                 MachineCheck.cores(runtime.availableProcessors()),
                 MachineCheck.memory(runtime.maxMemory()),
                 MachineCheck.resultsFolder(out),
+                MachineCheck.temporaryFolder(),
                 MachineCheck.disk(out),
                 MachineCheck.surroundings(ZoneId.systemDefault().getId(), Locale.getDefault()),
                 MachineCheck.fonts(Fonts.areThere()),

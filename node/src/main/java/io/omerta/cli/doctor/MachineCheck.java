@@ -1,6 +1,7 @@
 package io.omerta.cli.doctor;
 
 import io.omerta.cli.process.BuildInfo;
+import io.omerta.node.file.TemporaryFiles;
 import io.omerta.reports.chart.Fonts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,16 @@ public record MachineCheck(String name, Status status, String detail, String rem
                     Files.isDirectory(existing) ? "cannot write in " + existing : existing + " is a file",
                     "make it writable, or choose another folder with --out DIR");
         }
+    }
+
+    static MachineCheck temporaryFolder() {
+        return TemporaryFiles.trouble()
+                .map(why -> new MachineCheck(
+                        "temporary",
+                        Status.WARN,
+                        why + "; models in Java, clusters, devnets and images need some",
+                        TemporaryFiles.REMEDY))
+                .orElseGet(() -> ok("temporary", TemporaryFiles.folder() + " can be written"));
     }
 
     static MachineCheck disk(Path folder) {

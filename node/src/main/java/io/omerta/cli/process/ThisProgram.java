@@ -28,6 +28,8 @@ public final class ThisProgram {
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> OWN.stream().noneMatch(option::startsWith))
+                // The launcher has taken it from the surroundings; a node of a cluster has no such folder.
+                .filter(option -> !option.equals("-Djava.io.tmpdir=" + System.getenv("TMPDIR")))
                 .forEach(words::add);
         words.add("-cp");
         words.add(classPath());

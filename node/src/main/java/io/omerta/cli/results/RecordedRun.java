@@ -4,6 +4,7 @@ import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.reports.RunReport;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.yaml.TextFile;
@@ -67,7 +68,7 @@ public record RecordedRun(Path directory, Scenario scenario, TraceFile.Content r
             throw new InvalidInputException(
                     directory + " is damaged: it has no " + file.getFileName() + "; run the scenario again", e);
         } catch (IOException e) {
-            throw new InvalidInputException("cannot read " + file + ": " + e.getMessage(), e);
+            throw new InvalidInputException("cannot read " + file + ": " + FileTrouble.reason(e), e);
         }
     }
 

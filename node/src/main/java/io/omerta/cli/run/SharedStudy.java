@@ -1,5 +1,6 @@
 package io.omerta.cli.run;
 
+import io.omerta.node.file.FileTrouble;
 import io.omerta.scenarios.load.PluginFolder;
 import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -96,7 +97,7 @@ record SharedStudy(
         try {
             return PluginFolder.files(input);
         } catch (IOException e) {
-            throw new InvalidInputException("cannot read " + input + ": " + e.getMessage(), e);
+            throw new InvalidInputException("cannot read " + input + ": " + FileTrouble.reason(e), e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.omerta.cli.scenario;
 
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.RunCommandLine;
 import java.io.IOException;
@@ -51,7 +52,7 @@ public final class NewCommand implements Callable<Integer> {
         try {
             project.write(folder);
         } catch (IOException e) {
-            throw new InvalidInputException("cannot write to " + folder + ": " + e.getMessage(), e);
+            throw new InvalidInputException("cannot write to " + folder + ": " + FileTrouble.reason(e), e);
         }
         terminal.out().println("wrote " + folder.resolve(project.source()) + " and " + folder.resolve("scenario.yaml"));
         terminal.out().println("run it with: " + RunCommandLine.of("run", folder.resolve("scenario.yaml")));

@@ -5,6 +5,7 @@ import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -142,7 +143,7 @@ final class SwarmResults {
                     bringOut(results, printed);
                 } catch (IOException e) {
                     throw new InvalidInputException("the results of task " + printed + " cannot be written: "
-                            + e.getMessage() + "; they stay in " + results);
+                            + FileTrouble.reason(e) + "; they stay in " + results);
                 }
             }
         }
@@ -205,7 +206,7 @@ final class SwarmResults {
                     .map(String::valueOf)
                     .toList();
         } catch (IOException e) {
-            throw new InvalidInputException(out + " cannot be read: " + e.getMessage());
+            throw new InvalidInputException(out + " cannot be read: " + FileTrouble.reason(e));
         }
     }
 
@@ -243,7 +244,7 @@ final class SwarmResults {
         try {
             Files.writeString(out.resolve("tasks.csv"), table, StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new InvalidInputException(out.resolve("tasks.csv") + " cannot be written: " + e.getMessage());
+            throw new InvalidInputException(out.resolve("tasks.csv") + " cannot be written: " + FileTrouble.reason(e));
         }
     }
 }

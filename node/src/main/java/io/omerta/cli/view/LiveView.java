@@ -3,6 +3,7 @@ package io.omerta.cli.view;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.recording.Replay;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.protocol.gossip.ConflictProof;
@@ -67,7 +68,7 @@ final class LiveView {
         try (Stream<Path> inside = Files.list(folder)) {
             return inside.filter(LiveView::isNode).sorted().toList();
         } catch (IOException e) {
-            throw new InvalidInputException("cannot read " + folder + ": " + e.getMessage(), e);
+            throw new InvalidInputException("cannot read " + folder + ": " + FileTrouble.reason(e), e);
         }
     }
 

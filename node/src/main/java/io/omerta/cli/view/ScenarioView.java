@@ -1,5 +1,6 @@
 package io.omerta.cli.view;
 
+import io.omerta.node.file.FileTrouble;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
@@ -43,7 +44,7 @@ record ScenarioView(Scenario scenario, String variant, int replication) {
         try {
             Files.createDirectories(folder);
         } catch (IOException e) {
-            throw new InvalidInputException("cannot write into " + folder + ": " + e.getMessage(), e);
+            throw new InvalidInputException("cannot write into " + folder + ": " + FileTrouble.reason(e), e);
         }
         new ViewFile(folder, (variant.isEmpty() ? "" : variant + "-") + replication)
                 .write(showing.record(scenario, seed, subtitle).recording(), showing);

@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import io.omerta.node.file.TemporaryFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -134,8 +135,8 @@ final class DebianPackages {
     }
 
     private String cannotRun(String program) {
-        return program + " does not work in " + work.getParent()
-                + "; if no program may run there, name another folder by OMERTA_JAVA_OPTS=-Djava.io.tmpdir=FOLDER";
+        return program + " does not work in " + work.getParent() + "; if no program may run there, "
+                + TemporaryFiles.REMEDY;
     }
 
     /** Gives what a program has written. */

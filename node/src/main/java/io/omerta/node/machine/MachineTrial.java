@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import io.omerta.node.file.TemporaryFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,9 @@ public final class MachineTrial {
 
     /** How machines will run here as far as that is known without a guest, in words, with what would make them faster. */
     public static String speed(QemuCheck check) {
+        if (TemporaryFiles.trouble().isPresent()) {
+            return "at a speed that cannot be tried without temporary files";
+        }
         Accelerator.Choice choice = Accelerator.Choice.ofUser();
         Accelerator best = choice.best();
         if (best != Accelerator.TCG && runs(check, best)) {

@@ -1,5 +1,6 @@
 package io.omerta.node.ops;
 
+import io.omerta.node.file.TemporaryFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,9 @@ public final class ShortPath implements Closeable {
     /** Linux has room for 108, macOS for 104, each with a zero at the end. */
     private static final int BYTES_MAX = 100;
 
+    /** Leaves room for the link and the name of a socket. */
+    private static final int TEMPORARY_BYTES_MAX = 55;
+
     private final Path path;
     private final @Nullable Path link;
 
@@ -22,7 +26,10 @@ public final class ShortPath implements Closeable {
             this.path = absolute;
             this.link = null;
         } else {
-            this.link = Files.createTempDirectory("omerta-").resolve("d");
+            Path temporary = TemporaryFiles.folder();
+            boolean isShort = temporary.toString().getBytes(StandardCharsets.UTF_8).length <= TEMPORARY_BYTES_MAX;
+            this.link = Files.createTempDirectory(isShort ? temporary : Path.of("/tmp"), "omerta-")
+                    .resolve("d");
             this.path = link.resolve(absolute.getFileName());
             Files.createSymbolicLink(link, folder);
         }

@@ -142,7 +142,8 @@ public final class RentedMachines implements AutoCloseable {
                 throw new RentException(path + " has more than " + bytesMax + " bytes");
             }
         };
-        String line = "cat -- " + quoted(fromHome(path));
+        String file = quoted(fromHome(path));
+        String line = noPipe(file) + "cat -- " + file;
         int exitCode = to(id).use(shell -> shell.run(line, InputStream.nullInputStream(), err, reader));
         requireDone(exitCode, path, err);
         return content.toByteArray();
@@ -154,11 +155,16 @@ public final class RentedMachines implements AutoCloseable {
         String file = quoted(fromHome(path));
         int exitCode = run(
                 id,
-                "mkdir -p -- \"$(dirname -- " + file + ")\" && cat >" + file,
+                noPipe(file) + "mkdir -p -- \"$(dirname -- " + file + ")\" && cat >" + file,
                 new ByteArrayInputStream(content),
                 OutputStream.nullOutputStream(),
                 err);
         requireDone(exitCode, path, err);
+    }
+
+    /** To begin a line with: a named pipe would keep it waiting for ever. */
+    private static String noPipe(String file) {
+        return "if [ -p " + file + " ]; then echo 'a pipe, not a file' >&2; exit 1; fi; ";
     }
 
     private static void requireDone(int exitCode, String path, OutputEnds err) {
@@ -174,6 +180,10 @@ public final class RentedMachines implements AutoCloseable {
 
     /** One word for a machine's shell, whatever is in it. */
     public static String quoted(String word) {
+        if (word.indexOf(0) >= 0) {
+            throw new RentException(
+                    "no command or path can hold the character NUL; give such bytes as input, or in a file");
+        }
         return "'" + word.replace("'", "'\\''") + "'";
     }
 

@@ -252,7 +252,9 @@ public record NodeFolder(Path root) {
         try (FileJournal journal = FileJournal.open(journal())) {
             entries.forEach(journal::append);
             journal.sync();
-        } catch (IOException | JournalException e) {
+        } catch (IOException e) {
+            throw new NodeRefusedException(journal() + ": cannot be written: " + FileTrouble.reason(e), e);
+        } catch (JournalException e) {
             throw new NodeRefusedException(journal() + ": cannot be written: " + e.getMessage(), e);
         }
     }
@@ -279,7 +281,9 @@ public record NodeFolder(Path root) {
                             .map(BootstrapPeer::parse)
                             .toList()
                     : List.of();
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException e) {
+            throw new NodeRefusedException(bootstrap() + ": cannot be read: " + FileTrouble.reason(e), e);
+        } catch (IllegalArgumentException e) {
             throw new NodeRefusedException(bootstrap() + ": cannot be read: " + e.getMessage(), e);
         }
     }

@@ -105,7 +105,10 @@ class MachineCommandsTest {
     @Test
     void whatIsNoFileOfTheAllowedLengthIsRefused() throws IOException {
         try (RentedMachines machines = new RentedMachines(consumer.machineSocket())) {
-            for (String path : List.of("/dev/zero", "/etc", "/missing")) {
+            assertEquals(
+                    0, machines.run(id, "mkfifo /tmp/pipe", new byte[0], 100).exitCode());
+            assertThrows(RentException.class, () -> machines.write(id, "/tmp/pipe", new byte[1]));
+            for (String path : List.of("/dev/zero", "/etc", "/missing", "/tmp/pipe", "a\0b")) {
                 assertThrows(RentException.class, () -> machines.read(id, path, 100_000), path);
             }
         }

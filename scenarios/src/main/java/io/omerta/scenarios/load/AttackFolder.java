@@ -113,7 +113,7 @@ public final class AttackFolder {
             }
             return files;
         } catch (IOException e) {
-            throw new InvalidInputException("cannot read the folder " + folder + ": " + e.getMessage(), e);
+            throw InvalidInputException.ofFile("cannot read the folder " + folder, e);
         }
     }
 

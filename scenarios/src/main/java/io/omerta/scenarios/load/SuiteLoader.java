@@ -73,6 +73,11 @@ public final class SuiteLoader {
         Path directory = parent == null ? Path.of("") : parent;
         Problems problems = new Problems();
         YamlNode root = YamlReader.read(Source.file(file.toString(), text.text()), text.text(), "suite", problems);
+        if (root instanceof YamlNode.Mapping keys && keys.find(SUITE_KEY) == null && keys.find("workload") != null) {
+            throw new InvalidInputException(
+                    file + " is one scenario, not a suite of them; \"omerta run\" runs it, and \"omerta suite\" takes a"
+                            + " folder of attacks or a file with the key \"suite\"");
+        }
         SchemaNode.Bound<Fields> bound = root == null
                 ? null
                 : ROOT.read(

@@ -194,7 +194,7 @@ public final class RunDirectory {
         return "it has no " + file
                 + (folder.endsWith(LATEST)
                         ? "; \"omerta run\" makes that link in its --out when a run has ended"
-                        : "; try out/latest");
+                        : "; try " + (Files.exists(folder.resolve(LATEST)) ? folder.resolve(LATEST) : "out/latest"));
     }
 
     /** Whether a folder sums up a suite or a sweep, whose runs have folders of their own. */

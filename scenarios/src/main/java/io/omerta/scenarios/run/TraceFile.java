@@ -96,7 +96,7 @@ public final class TraceFile {
         } catch (IllegalArgumentException e) {
             throw damaged(file, firstLine(e), e);
         } catch (IOException e) {
-            throw new InvalidInputException("cannot read " + file + ": " + e.getMessage(), e);
+            throw InvalidInputException.ofFile("cannot read " + file, e);
         }
     }
 

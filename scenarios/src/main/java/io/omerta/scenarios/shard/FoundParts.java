@@ -73,7 +73,7 @@ public final class FoundParts implements KnownReplications {
                 }
                 files.addAll(found);
             } catch (IOException e) {
-                throw new InvalidInputException("cannot read " + place + ": " + e.getMessage(), e);
+                throw InvalidInputException.ofFile("cannot read " + place, e);
             }
         }
         return files;
@@ -87,7 +87,7 @@ public final class FoundParts implements KnownReplications {
             throw new InvalidInputException(
                     "there is no " + file + "; name the folder that \"--shard\" has printed, or its files", e);
         } catch (IOException e) {
-            throw new InvalidInputException("cannot read " + file + ": " + e.getMessage(), e);
+            throw InvalidInputException.ofFile("cannot read " + file, e);
         }
         if (part == null) {
             throw new InvalidInputException(file + " is not a part of a study; run one with --shard 1/4, for example");
@@ -187,7 +187,7 @@ public final class FoundParts implements KnownReplications {
         try {
             return part == null ? null : part.read(key);
         } catch (IOException e) {
-            throw new InvalidInputException("cannot read " + part.file() + ": " + e.getMessage(), e);
+            throw InvalidInputException.ofFile("cannot read " + part.file(), e);
         }
     }
 }

@@ -50,7 +50,7 @@ public record AttackRecord(int schemaVersion, String commit, List<AttackResult> 
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new InvalidInputException("cannot read " + place + ": " + e.getMessage(), e);
+            throw InvalidInputException.ofFile("cannot read " + place, e);
         }
     }
 }
