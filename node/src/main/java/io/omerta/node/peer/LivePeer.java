@@ -110,11 +110,14 @@ public final class LivePeer implements AutoCloseable {
             return writtenMillis(past);
         }
 
-        /** A journal that leads to the same chain, and to no session: what is left of a peer that may have forgotten something. */
-        public List<byte[]> restored(long nowNanos, List<byte[]> journal) {
+        /**
+         * A journal that leads to the same chain, and to no session: what is left of a peer that may have forgotten something. As of
+         * when it was last written, like {@link #compacted}.
+         */
+        public List<byte[]> restored(List<byte[]> journal) {
             Peer.Setup setup = setup(
                     RecordedPorts.unrecorded(), new PeerNumbers(identity.peerId(), NUMBERS_MAX), NoMachines.INSTANCE);
-            return RestoredJournal.of(setup, nowNanos, journal, List.of());
+            return RestoredJournal.of(setup, lastWrittenMillis(journal) * 1_000_000, journal, List.of());
         }
 
         private Peer.Setup setup(RecordedPorts ports, AddressBook numbers, ComputePort compute) {

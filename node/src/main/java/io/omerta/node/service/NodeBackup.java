@@ -93,7 +93,7 @@ public final class NodeBackup {
                 Files.exists(folder.journal()) ? FileJournal.read(folder.journal(), folder.synced()) : List.of();
         Path copy = Files.createTempFile("omerta-journal-", "");
         try (FileJournal journal = FileJournal.open(copy)) {
-            journal.replace(self.restored(HostClock.system().wallNanos(), entries));
+            journal.replace(self.restored(entries));
             return Files.readAllBytes(copy);
         } finally {
             Files.deleteIfExists(copy);
