@@ -23,6 +23,12 @@ final class NeighbourClocks implements AutoCloseable {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+    /**
+     * For so many looks after a jump all are asked, and it is not followed. The first to answer may be a node on the same computer, which
+     * tells the right time only when its own neighbours have.
+     */
+    private static final int LOOKS_TO_SETTLE = 5;
+
     private final UdpMesh mesh;
     private final Neighbours neighbours;
     private final GuardedClock clock;
@@ -35,6 +41,7 @@ final class NeighbourClocks implements AutoCloseable {
     // Of the thread that looks.
     private int looks;
     private long jumps;
+    private int settlingLooks;
     private boolean wasHeld;
 
     /** @param weights what the word of a neighbour weighs */
@@ -75,8 +82,9 @@ final class NeighbourClocks implements AutoCloseable {
     private void look() {
         Reading now = clock.read();
         votes.keep(neighbours::areConnected);
-        boolean all = looks++ % LOOKS_BETWEEN_QUESTIONS == 0 || now.jumps() != jumps;
+        settlingLooks = now.jumps() == jumps ? Math.max(0, settlingLooks - 1) : LOOKS_TO_SETTLE;
         jumps = now.jumps();
+        boolean all = looks++ % LOOKS_BETWEEN_QUESTIONS == 0 || settlingLooks > 0;
         asked.removeIf(peer -> all || !neighbours.areConnected(peer));
         if (now.isHeld()) {
             judge(now);
@@ -97,7 +105,7 @@ final class NeighbourClocks implements AutoCloseable {
                     text(now.computerNanos()));
         }
         ClockVotes.Verdict verdict = votes.between(now);
-        if (verdict == ClockVotes.Verdict.COMPUTER) {
+        if (verdict == ClockVotes.Verdict.COMPUTER && settlingLooks == 0) {
             clock.guard(now);
         } else if (verdict == ClockVotes.Verdict.OWN && clock.confirm(now)) {
             log.warn(

@@ -211,7 +211,7 @@ final class NodeMoney {
         if (node.peer().book().knowsVersion1Alone(peer)) {
             throw new NodeRefusedException(
                     node.names().text(peer)
-                            + " says nothing of money: it runs an earlier program and has to be upgraded, or still listens after a restore");
+                            + " says nothing of money: it runs an earlier program and has to be upgraded, or does not act yet after a start or a restore");
         }
         Wallet wallet = look(Wallet::of);
         if (micros > wallet.spendableMicros()) {

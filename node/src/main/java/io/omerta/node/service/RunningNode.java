@@ -110,7 +110,7 @@ public final class RunningNode implements AutoCloseable {
             });
             book.onEarlierVersion(peer -> log.warn(
                     "a peer says nothing of money, and neither rents from the other until it does: its program knows only"
-                            + " sessions of version 1 and has to be upgraded, or it still listens after a restore",
+                            + " sessions of version 1 and has to be upgraded, or it does not act yet after a start or a restore",
                     "peer",
                     names.text(peer)));
             LivePeer.Ports ports = new LivePeer.Ports(journal, recorder(), office, clock, new Ears());

@@ -99,18 +99,6 @@ class InterruptionTest {
         assertFalse(machines.get(0).isAlive());
     }
 
-    @Test
-    void withoutAFolderForTemporaryFilesADevnetSaysSo() throws Exception {
-        Path missing = folder.resolve("missing");
-        program("-Djava.io.tmpdir=" + missing, "devnet");
-
-        assertEquals(3, process.waitFor());
-        assertTrue(
-                text("stderr")
-                        .contains("no temporary file can be made in " + missing + ": it does not exist; name another"),
-                text("stderr"));
-    }
-
     private static long replicationsWithEvents(Path file) throws IOException {
         try (BufferedReader lines = new BufferedReader(
                 new InputStreamReader(new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8))) {

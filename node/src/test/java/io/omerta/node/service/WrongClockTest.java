@@ -9,6 +9,7 @@ import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.SetClock;
+import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.chain.PeerHead;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A clock that is ahead for a while leaves nothing of its time in a node's chain and books. */
-@Timeout(300)
+@Timeout(120)
 class WrongClockTest {
     private static final Duration YEAR = Duration.ofDays(365);
     private static final Duration TIME_ZONE = Duration.ofHours(3);
@@ -113,6 +114,28 @@ class WrongClockTest {
         await(() -> nodes.stream()
                 .allMatch(each -> ahead(1_000_000 * each.peer().nowMillis()).equals(TIME_ZONE)));
         assertEquals(TIME_ZONE, write(node));
+    }
+
+    @Test
+    void aSecondNodeOnTheComputerIsNotMisledByTheFirstWhichItTrusts() throws Exception {
+        RunningNode node = ready(member("100 ms"));
+        for (SetClock its : List.of(others, clock)) {
+            NodeFolder folder = TestNodes.made(temporary.resolve("member " + nodes.size()), "0");
+            folder.introduce(List.of(TestNodes.address(node)));
+            start(folder, its);
+        }
+        await(() -> nodes.stream()
+                .allMatch(each -> each.meshStatus().peers().stream()
+                                .filter(MeshStatus.Peer::connected)
+                                .count()
+                        == nodes.size() - 1));
+        clock.move(TIME_ZONE);
+        await(() -> log.toString(StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(line -> line.contains("clock is wrong"))
+                        .count()
+                == 2);
+        assertEquals(Duration.ZERO, write(node));
     }
 
     @Test
