@@ -7,7 +7,7 @@ package io.omerta.node.host;
  */
 public final class GuardedClock implements HostClock {
     /** A clock that is set by more has jumped. */
-    public static final long JUMP_NANOS = 60_000_000_000L;
+    private static final long JUMP_NANOS = 60_000_000_000L;
 
     /** After a step of that size it is worth asking whether the computer has slept. */
     private static final long SLEEP_NANOS_MIN = 1_000_000_000;

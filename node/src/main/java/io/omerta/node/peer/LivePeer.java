@@ -83,29 +83,17 @@ public final class LivePeer implements AutoCloseable {
 
         /** A journal that leads to the same state, without what had ended when it was last written: no clock is believed for that. */
         public List<byte[]> compacted(List<byte[]> journal) {
-            return Peer.compacted(
-                    setup(
-                            RecordedPorts.unrecorded(),
-                            new PeerNumbers(identity.peerId(), NUMBERS_MAX),
-                            NoMachines.INSTANCE),
-                    lastWrittenMillis(journal) * 1_000_000,
-                    journal);
+            return Peer.compacted(apart(), lastWrittenMillis(journal) * 1_000_000, journal);
         }
 
         /** For a journal that the peer is still writing. */
         public JournalThinning thinning() {
-            return new JournalThinning(setup(
-                    RecordedPorts.unrecorded(), new PeerNumbers(identity.peerId(), NUMBERS_MAX), NoMachines.INSTANCE));
+            return new JournalThinning(apart());
         }
 
         /** The time that a peer with this journal has written last. */
         public long lastWrittenMillis(List<byte[]> journal) {
-            Peer past = new Peer(
-                    setup(
-                            RecordedPorts.unrecorded(),
-                            new PeerNumbers(identity.peerId(), NUMBERS_MAX),
-                            NoMachines.INSTANCE),
-                    PeerObserver.none());
+            Peer past = new Peer(apart(), PeerObserver.none());
             past.on(0, new Input.Start(journal), new NoEffects());
             return writtenMillis(past);
         }
@@ -115,9 +103,13 @@ public final class LivePeer implements AutoCloseable {
          * when it was last written, like {@link #compacted}.
          */
         public List<byte[]> restored(List<byte[]> journal) {
-            Peer.Setup setup = setup(
+            return RestoredJournal.of(apart(), lastWrittenMillis(journal) * 1_000_000, journal, List.of());
+        }
+
+        /** For work on a journal: without a recording, neighbours or machines. */
+        private Peer.Setup apart() {
+            return setup(
                     RecordedPorts.unrecorded(), new PeerNumbers(identity.peerId(), NUMBERS_MAX), NoMachines.INSTANCE);
-            return RestoredJournal.of(setup, lastWrittenMillis(journal) * 1_000_000, journal, List.of());
         }
 
         private Peer.Setup setup(RecordedPorts ports, AddressBook numbers, ComputePort compute) {

@@ -26,7 +26,6 @@ import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.gossip.GossipRefusal;
 import io.omerta.protocol.host.Rejection;
-import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.peer.Recollection;
@@ -186,9 +185,9 @@ public final class RunningNode implements AutoCloseable {
         }
     }
 
-    /** As in its money: one great partner does not decide alone. */
     private CompletableFuture<Long> weightMicros(PeerId neighbour) {
-        return peer.look(known -> Math.min(believedMicros(known, neighbour), MoneySetup.INTRODUCED_MICROS));
+        return peer.look(known ->
+                known.money().map(money -> money.weightMicros(neighbour)).orElse(0L));
     }
 
     private static long believedMicros(Peer known, PeerId neighbour) {

@@ -280,7 +280,7 @@ public final class MoneyNode {
      * What a neighbour weighs among the others: what it is believed for, up to what an inviter is. So names that have paid next to
      * nothing do not matter, and one great partner does not decide alone.
      */
-    long weightMicros(PeerId neighbour) {
+    public long weightMicros(PeerId neighbour) {
         return Math.min(belief.believedMicros(neighbour, nowSeconds), MoneySetup.INTRODUCED_MICROS);
     }
 
