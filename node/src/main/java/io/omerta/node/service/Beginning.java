@@ -59,15 +59,13 @@ final class Beginning {
         if (isCopy) {
             log.warn("this folder was copied or restored: the node listens before it signs anything");
         }
-        long listening = listeningMillis == 0 ? Recollection.Patience.USUAL.settlingMillis() : listeningMillis;
         return LivePeer.start(
                 self,
                 ports,
                 book,
                 new LivePeer.Caution(
                         isCopy,
-                        new Recollection.Patience(
-                                listening, ANSWERS * listening, COPY * listening, STRANGERS * listening),
+                        patience(),
                         isClockConfirmed,
                         done -> {
                             origin.settle();
@@ -82,12 +80,28 @@ final class Beginning {
                         done -> refused.accept(new NodeRefusedException(fork(done)))));
     }
 
+    Recollection.Patience patience() {
+        long listening = listeningMillis == 0 ? Recollection.Patience.USUAL.settlingMillis() : listeningMillis;
+        return new Recollection.Patience(listening, ANSWERS * listening, COPY * listening, STRANGERS * listening);
+    }
+
+    /** Whether the neighbours are asked after an absence. */
+    boolean asks() {
+        return listeningMillis > 0;
+    }
+
     /** The next start takes the folder for a copy, and asks for what is missing. */
     NodeRefusedException doubt() {
         origin.doubt();
         return NodeRefusedException.passing(
-                "others have seen blocks of this node that it does not have: start it again, and it asks for them",
+                "others have seen blocks or payments of this node that it does not have: start it again, and it asks for them",
                 null);
+    }
+
+    /** Another node goes on, so that the next start takes this folder for a copy. */
+    NodeRefusedException giveWay(String why) {
+        origin.doubt();
+        return new NodeRefusedException(why);
     }
 
     private static String fork(Recollection done) {

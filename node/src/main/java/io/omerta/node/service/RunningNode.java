@@ -17,6 +17,7 @@ import io.omerta.node.ops.EventLog;
 import io.omerta.node.ops.HttpStatus;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.peer.ReturnGate;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.recording.Recorder;
 import io.omerta.node.rent.Office;
@@ -76,6 +77,8 @@ public final class RunningNode implements AutoCloseable {
     private final Identity identity;
     private final Beginning beginning;
     private final LivePeer peer;
+    private final Succession succession;
+    private final ReturnGate<UdpMesh> gate;
     private final UdpMesh mesh;
     private final NeighbourClocks clocks;
     private volatile NodeConfig config;
@@ -125,7 +128,12 @@ public final class RunningNode implements AutoCloseable {
                     () -> acting.complete(null),
                     this::end));
             NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
-            this.mesh = peer.connect(this::openMesh);
+            this.succession = new Succession(beganMillis, beginning.patience().copyMillis());
+            this.gate = peer.connect(listener -> new ReturnGate<>(gateSetup(self), listener, this::openMesh));
+            this.mesh = gate.link();
+            if (beginning.asks()) {
+                var unused = acting.thenRun(gate::watch);
+            }
             mesh.use(folder.networkKeys().all());
             this.clocks = opened(new NeighbourClocks(mesh, neighbours, clock, this::weightMicros, log));
             asking.complete(clocks);
@@ -172,17 +180,21 @@ public final class RunningNode implements AutoCloseable {
         end(beginning.doubt());
     }
 
-    /** Of two nodes with one identity the later one ends: it is the copy. */
+    private ReturnGate.Setup gateSetup(LivePeer.Self self) {
+        return new ReturnGate.Setup(
+                self.identity(), beginning.patience(), start.clock(), peer, this::doubt, new Ears());
+    }
+
     private void meetTwin(Neighbours.Twin twin) {
-        if (twin.beganMillis() < beganMillis) {
-            var unused = peer.look(known -> {
-                if (twin.isBelieved(neighbours.connected(), neighbour -> believedMicros(known, neighbour))) {
-                    end(new NodeRefusedException("another node runs under this identity: it " + twin.text()
-                            + ". This one began later and ends; keep one of the two folders and remove the other"));
-                }
-                return true;
-            });
-        }
+        var unused = peer.look(known -> {
+            if (twin.isBelieved(neighbours.connected(), neighbour -> believedMicros(known, neighbour))) {
+                boolean wasAway = gate.wasAwaySince(twin.beganMillis());
+                succession
+                        .ending(twin, peer.listening().isEmpty(), wasAway, peer.nowMillis())
+                        .ifPresent(why -> end(beginning.giveWay(why)));
+            }
+            return true;
+        });
     }
 
     private CompletableFuture<Long> weightMicros(PeerId neighbour) {
@@ -294,6 +306,7 @@ public final class RunningNode implements AutoCloseable {
             // A neighbour that has just come is about to be asked.
             peer.listening()
                     .map(state -> state == Recollection.State.ALONE ? Recollection.State.ASKING : state)
+                    .or(() -> gate.isAway() ? Optional.of(Recollection.State.ASKING) : Optional.empty())
                     .ifPresent(state -> troubles.add(state.meaning()));
         }
         clocks.trouble().ifPresent(troubles::add);

@@ -36,17 +36,25 @@ final class TestNodes {
         NodeFolder folder = new NodeFolder(root);
         Signer signer = folder.create(new NetworkKey(new byte[NetworkKey.BYTES]), null, new SecureRandom());
         folder.found(Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()), NetworkTerms.usual());
-        Files.writeString(folder.config(), CONFIG.formatted(listening));
+        configure(folder, listening);
         return folder;
     }
 
+    static void configure(NodeFolder folder, String listening) throws IOException {
+        Files.writeString(folder.config(), CONFIG.formatted(listening));
+    }
+
     static RunningNode start(NodeFolder folder) {
+        return start(folder, HostClock.system());
+    }
+
+    static RunningNode start(NodeFolder folder, HostClock clock) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         return RunningNode.start(new RunningNode.Start(
                 folder,
                 NodeConfig.read(folder.config()),
                 null,
-                HostClock.system(),
+                clock,
                 new EventLog(nowhere, LogLevel.ERROR, LogFormat.TEXT)));
     }
 

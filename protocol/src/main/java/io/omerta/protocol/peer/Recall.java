@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a peer that has just started asks its neighbours: which of its own statements do you have? The answer is proved by its
+ * What a peer that has just started, or come back, asks its neighbours: which of its own statements do you have? The answer is proved by its
  * own signatures. Frames of their own carry both, which peers of earlier versions ignore.
  */
 public final class Recall {
@@ -81,6 +81,29 @@ public final class Recall {
     /** Whether a message is the question; a peer is not bothered with it. */
     public static boolean isQuestion(byte[] frame) {
         return frame.length == 1 && frame[0] == QUESTION;
+    }
+
+    /** Whether a message asks for nothing but what a peer has signed: the question, or blocks of its chain. */
+    public static boolean asksOf(PeerId owner, byte[] message) {
+        Frame frame = frameOf(Frame.Kind.CHAIN_REQUEST, message);
+        return isQuestion(message)
+                || (frame != null
+                        && ChainRequest.CODEC.parse(frame.payload()) instanceof Parsed.Read<ChainRequest> read
+                        && read.record().owner().equals(owner));
+    }
+
+    /** Whether a message answers {@linkplain #asksOf that}, if it goes to that peer. */
+    public static boolean tellsOf(PeerId owner, byte[] message) {
+        Frame frame = frameOf(Frame.Kind.CHAIN_PAGE, message);
+        return (message.length > 1 && message[0] == ANSWER)
+                || (frame != null
+                        && ChainPage.CODEC.parse(frame.payload()) instanceof Parsed.Read<ChainPage> read
+                        && read.record().owner().equals(owner));
+    }
+
+    private static @Nullable Frame frameOf(Frame.Kind kind, byte[] message) {
+        Frame frame = Frame.parse(message);
+        return frame != null && frame.kind() == kind ? frame : null;
     }
 
     static byte[] question() {

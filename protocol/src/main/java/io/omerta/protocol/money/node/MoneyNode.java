@@ -303,6 +303,13 @@ public final class MoneyNode {
         return promises.signedBy(peer);
     }
 
+    /** Whether what another peer holds proves that somebody else has locked this one's money since a time. */
+    public boolean isOfAnotherSelf(byte[] statement, long sinceMillis) {
+        return reader().parse(statement)
+                .filter(read -> promises.isUnknownOwnLock(read, Math.floorDiv(sinceMillis, 1000)))
+                .isPresent();
+    }
+
     /**
      * The entry of a journal by which a peer learns in its next life what others hold that it has signed. What is not true is passed
      * over then.

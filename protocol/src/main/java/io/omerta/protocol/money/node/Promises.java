@@ -376,6 +376,20 @@ final class Promises {
                         .isPresent();
     }
 
+    /** Whether a statement is a true lock of this peer's account that began after a time, and that it does not know. */
+    boolean isUnknownOwnLock(Struct statement, long sinceSeconds) {
+        if (!StatementReader.isLock(statement)) {
+            return false;
+        }
+        MoneyLock lock = node.reader().lock((Struct) statement.get(0));
+        return lock.account().equals(node.identity().peerId())
+                && lock.startSeconds() >= sinceSeconds
+                && node.held(lock.id()) == null
+                && !node.isWaiting(lock.id())
+                && (begun == null || !begun.lock().id().equals(lock.id()))
+                && node.reader().signedLock(statement).isPresent();
+    }
+
     /** Takes a lock that others hold and this peer has signed, perhaps in an earlier life; false if it has not. */
     boolean recallLock(Struct statement) {
         PeerId self = node.identity().peerId();

@@ -406,6 +406,21 @@ class MoneyNodeTest {
         mesh.nodes.forEach(node -> assertEquals(0, node.liars.size(), "peer " + node.place));
     }
 
+    @Test
+    void aTrueLockOfOnesOwnThatOneDoesNotKnowIsThatOfACopy() {
+        long before = mesh.nowMillis;
+        Struct lock = owner.lock(null, 5, AMOUNT);
+        byte[] told = StatementReader.encode(lock);
+        byte[] forged = told.clone();
+        forged[forged.length - 2] ^= 1;
+        assertTrue(owner.money.isOfAnotherSelf(told, before));
+        assertFalse(owner.money.isOfAnotherSelf(forged, before));
+        assertFalse(owner.money.isOfAnotherSelf(told, before + 60_000), "it may have been forgotten");
+        assertFalse(mesh.nodes.get(1).money.isOfAnotherSelf(told, before));
+        owner.hear(lock);
+        assertFalse(owner.money.isOfAnotherSelf(told, before));
+    }
+
     /** A lock for the provider on which three meters have signed, as everybody hears it from a keeper. */
     private Hash metered(long total) {
         long now = mesh.nowMillis / 1000;
