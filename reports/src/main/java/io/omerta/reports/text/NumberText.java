@@ -18,8 +18,11 @@ public final class NumberText {
     private static final int POINT_DIGITS = 4;
     private static final int ALL_DIGITS = 17;
     private static final MathContext INTERVAL_DIGITS = new MathContext(2, RoundingMode.HALF_EVEN);
-    /** A double carries 15 decimal digits; an interval narrower than that is a constant. */
+    /** What a double carries. */
     private static final int DIGITS_MAX = 15;
+
+    /** An interval that is no wider than this part of its value is that of a constant. */
+    private static final double ROUNDING = 1e-14;
 
     private static final double SYMMETRY_TOLERANCE = 0.02;
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
@@ -122,7 +125,7 @@ public final class NumberText {
         double below = value - low;
         double above = high - value;
         double halfWidth = Math.max(Math.abs(below), Math.abs(above));
-        if (halfWidth == 0) {
+        if (halfWidth <= ROUNDING * Math.abs(value)) {
             return significant(value, POINT_DIGITS) + " ± 0";
         }
         int valueExponent = value == 0 ? Integer.MIN_VALUE : exponent(BigDecimal.valueOf(value));

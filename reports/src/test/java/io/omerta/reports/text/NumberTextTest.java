@@ -47,6 +47,7 @@ final class NumberTextTest {
     @Test
     void intervalOfZeroWidthIsPlusMinusZero() {
         assertEquals("7 ± 0", interval(7, 7, 7));
+        assertEquals("7 ± 0", interval(7, Math.nextDown(7.0), Math.nextUp(7.0)));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
 import io.omerta.sim.record.Verdict;
+import io.omerta.sim.stats.EqualObservations;
 import io.omerta.sim.stats.MeanInterval;
 import io.omerta.sim.stats.ReplicationSummary;
 import java.math.BigDecimal;
@@ -196,13 +197,18 @@ final class ExpectationVerdict {
         if (difference != null) {
             outcome = worse(outcome, difference.outcome());
         }
+        String bounds = EqualObservations.areIn(mean)
+                ? ""
+                : ", " + bounds(mean, ranges, outcome) + " at " + MeasuredText.percent(level);
         return verdict(
                 expectation,
                 statement,
                 outcome,
-                "mean " + MeasuredText.quantity(mean.value(), metric) + ", " + bounds(mean, ranges, outcome) + " at "
-                        + MeasuredText.percent(level) + " over " + MeasuredText.replications(mean.count())
-                        + (difference == null ? "" : difference.words(MeasuredText.unit(metric), outcome)),
+                "mean " + MeasuredText.quantity(mean.value(), metric) + bounds + " over "
+                        + MeasuredText.replications(mean.count())
+                        + (difference == null
+                                ? MeasuredText.ifAllEqual(mean)
+                                : difference.words(MeasuredText.unit(metric), outcome)),
                 -1);
     }
 

@@ -69,6 +69,7 @@ public final class FigureChecks {
                 check.outcome(),
                 words(check.found()) + ": mean " + NumberText.estimate(metric.estimate()) + unit(metric) + " over "
                         + MeasuredText.replications(values.length)
+                        + (found == Classification.CONTRADICTED ? MeasuredText.ifAllEqual(metric.estimate()) : "")
                         + (values.length == all || values.length == 0
                                 ? ""
                                 : "; observed in " + values.length + " of " + all + " replications"),

@@ -3,6 +3,7 @@ package io.omerta.scenarios.run;
 import io.omerta.reports.text.NumberText;
 import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
+import io.omerta.sim.stats.EqualObservations;
 import java.util.Arrays;
 import java.util.List;
 
@@ -17,7 +18,7 @@ final class MeasuredText {
             return spread(metric);
         }
         return "mean " + mean(mean, bounds) + unit(metric)
-                + (mean.hasInterval() ? " at " + percent(mean.level()) : "")
+                + (mean.hasInterval() && !EqualObservations.areIn(mean) ? " at " + percent(mean.level()) : "")
                 + " over " + replications(mean.count());
     }
 
@@ -33,6 +34,15 @@ final class MeasuredText {
             text = exact.length() > text.length() ? exact + (mean.hasInterval() ? " ± 0" : "") : text;
         }
         return text;
+    }
+
+    /** What follows a claim that rests on an interval, if that has no width; else "". */
+    static String ifAllEqual(Estimate mean) {
+        return EqualObservations.areIn(mean)
+                ? "; the same in all, taken as exact: another value has a probability below "
+                        + NumberText.significant(100 * EqualObservations.othersAtMost(mean.count(), mean.level()), 3)
+                        + " %, with " + percent(mean.level()) + " confidence"
+                : "";
     }
 
     /** Smallest and largest value of the replications. */

@@ -72,6 +72,7 @@ final class OutcomeAssembly {
                     part.findings().stream().map(ReplicationFindings::undone).toList();
             List<String> own = new ArrayList<>(EarlyEnds.of(part.scenario(), undone));
             own.addAll(UnheardModels.of(part.scenario(), study));
+            own.addAll(MissedPrecision.of(part.scenario(), part.findings()));
             sentences.put(part.variant(), own);
         }
         warnings.addAll(Warnings.once(sentences, "variants"));

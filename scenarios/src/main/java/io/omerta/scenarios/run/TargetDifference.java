@@ -123,10 +123,12 @@ record TargetDifference(Estimate difference, double margin, double visible, int 
             return "; all are equal, which may be chance with fewer than " + needed;
         }
         if (!Double.isNaN(visible)) {
-            return visible == 0 ? "" : "; a difference below " + number(visible) + unit + " would not have shown";
+            return visible == 0
+                    ? MeasuredText.ifAllEqual(difference)
+                    : "; a difference below " + number(visible) + unit + " would not have shown";
         }
         return difference.low() == difference.high()
-                ? ""
+                ? MeasuredText.ifAllEqual(difference)
                 : "; the difference is from " + number(difference.low()) + " to " + number(difference.high()) + unit
                         + ", where " + number(margin) + unit + " is allowed";
     }

@@ -8,7 +8,6 @@ import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.replication.ReplicationContext;
 import io.omerta.sim.replication.ReplicationFailure;
-import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.Comparator;
 import java.util.List;
@@ -146,14 +145,7 @@ final class VariantRun {
         if (precision == null) {
             return scenario.replications();
         }
-        double[] values = findings.values().stream()
-                .mapToDouble(finding -> finding.observations().stream()
-                        .filter(observation -> observation.name().equals(precision.metric()))
-                        .mapToDouble(Observation::value)
-                        .findFirst()
-                        .orElse(Double.NaN))
-                .toArray();
-        return precision.rule().wanted(values, scenario.confidence());
+        return precision.rule().wanted(MissedPrecision.values(precision, findings.values()), scenario.confidence());
     }
 
     /** What ends the run because the replication of a number has thrown something. */

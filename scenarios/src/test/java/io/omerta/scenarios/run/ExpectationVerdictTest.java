@@ -81,6 +81,17 @@ class ExpectationVerdictTest {
         assertTrue(interval(100).contains(", at least 83.141 and at most 116.86, each at 95 %"), interval(100));
     }
 
+    @Test
+    void equalReplicationsClaimNoConfidenceInTheirMean() {
+        String measured = verdicts(Map.of("t50", metric("t50", 0, 0, 0)))
+                .of(expect(Over.INTERVAL, null, 0.001, null))
+                .measured();
+        assertEquals(
+                "mean 0 ms over 3 replications; the same in all, taken as exact: another value has a probability below"
+                        + " 63.2 %, with 95 % confidence",
+                measured);
+    }
+
     private static String interval(double atMost) {
         return verdicts(Map.of("t50", metric("t50", T50)))
                 .of(expect(Over.INTERVAL, null, atMost, null))

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.record.RunResult;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Runs whose number of replications follows from what they find. */
@@ -23,6 +24,7 @@ class PrecisionTest {
 
         assertEquals(10, result.manifest().replicationTraces().size());
         assertEquals(10, result.manifest().replications());
+        assertEquals(List.of(), result.warnings());
     }
 
     @Test
@@ -30,6 +32,8 @@ class PrecisionTest {
         RunResult result = run("replications: {at_least: 10, at_most: 16, half_width: 0.000001, metric: trust.mean}");
 
         assertEquals(16, result.manifest().replicationTraces().size());
+        String warned = String.join("\n", result.warnings());
+        assertTrue(warned.contains("trust.mean is not known to within 0.0001 % after 16 replications: it is "), warned);
         assertEquals(
                 run("replications: 16").manifest().traceSha256(),
                 result.manifest().traceSha256());

@@ -1,5 +1,6 @@
 package io.omerta.sim.stats;
 
+import io.omerta.sim.record.Estimate;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
@@ -16,6 +17,17 @@ public final class EqualObservations {
     /** Whether there are several observations, and all are equal but for rounding. */
     public static boolean areIn(Tally observations) {
         return observations.count() >= 2 && observations.standardError() <= ROUNDING * Math.abs(observations.mean());
+    }
+
+    /** The same of the observations behind a mean with an interval. */
+    public static boolean areIn(Estimate mean) {
+        return mean.hasInterval() && mean.high() - mean.low() <= ROUNDING * Math.abs(mean.value());
+    }
+
+    /** How probable any other value may be after so many equal ones, at a confidence level: a one-sided bound. */
+    public static double othersAtMost(long count, double level) {
+        return ProportionInterval.clopperPearson(0, count, level, ProportionInterval.Bound.UPPER)
+                .high();
     }
 
     /** The probability that so many observations lie on one side of their median, on whichever. */

@@ -13,6 +13,9 @@ import java.util.Arrays;
  * demand must be met at each of the last {@value #LOOK_BACK} sample sizes (after Hoad, Robinson and Davies, "Automated
  * selection of the number of replications for a discrete-event simulation", JORS 61, 2010).
  *
+ * <p>Values that are all equal may be those of something rare that has not happened yet. They are enough once any other is less
+ * probable than the demand, and never if they are 0.
+ *
  * @param atLeast replications before the first decision, at least {@link #SAFE_START}
  * @param atMost replications after which the rule gives up, at least {@code atLeast}
  * @param relativeHalfWidth half width of the interval as a fraction of the mean, above 0
@@ -49,7 +52,8 @@ public record SequentialStopping(int atLeast, int atMost, double relativeHalfWid
             return count;
         }
         double missing = roughness(values, level);
-        double suggested = Double.isFinite(missing) ? count * missing * missing : 2.0 * count;
+        boolean areEqual = EqualObservations.areIn(ReplicationSummary.estimate(values, level));
+        double suggested = Double.isFinite(missing) ? count * missing * (areEqual ? 1 : missing) : 2.0 * count;
         double bounded = Math.min(Math.max(Math.ceil(suggested), count + 1.0), 2.0 * count);
         return (int) Math.min(bounded, atMost);
     }
@@ -72,13 +76,14 @@ public record SequentialStopping(int atLeast, int atMost, double relativeHalfWid
         return true;
     }
 
-    /** Half width over what is demanded; NaN where there is no interval. */
+    /** Half width over what is demanded; NaN where there is no interval, or the mean is 0. */
     private double roughness(double[] values, double level) {
-        Estimate mean = MeanInterval.studentT(values, level);
-        double halfWidth = (mean.high() - mean.low()) / 2;
-        if (halfWidth == 0) {
-            return 0; // a mean of 0 that is known exactly, too
+        double demanded = relativeHalfWidth / (1 + relativeHalfWidth);
+        Estimate mean = ReplicationSummary.estimate(values, level);
+        if (EqualObservations.areIn(mean)) {
+            // What has not happened yet is taken to be as large as what has. Beside 0, anything is too large.
+            return mean.value() == 0 ? Double.NaN : EqualObservations.othersAtMost(mean.count(), level) / demanded;
         }
-        return halfWidth / (Math.abs(mean.value()) * relativeHalfWidth / (1 + relativeHalfWidth));
+        return Math.max(mean.high() - mean.value(), mean.value() - mean.low()) / (Math.abs(mean.value()) * demanded);
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.testing.SeededTest;
 import java.util.Arrays;
+import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.Test;
 
 class SequentialStoppingTest {
@@ -19,8 +20,35 @@ class SequentialStoppingTest {
     }
 
     @Test
-    void aSampleThatDoesNotVaryIsEnough() {
-        assertEquals(10, RULE.wanted(new double[10], 0.95));
+    void equalValuesAreEnoughOnceAnyOtherIsRarerThanTheDemand() {
+        // 1 - 0.05^(1/n) is below 0.05 / 1.05 from n = 62 on, and the rule looks back at five sizes.
+        assertEquals(66, stop(RULE, () -> 7).length);
+    }
+
+    @Test
+    void whatNeverHappensIsLookedForToTheEnd() {
+        assertEquals(1000, stop(RULE, () -> 0).length);
+    }
+
+    @SeededTest
+    void somethingRareIsMeasuredThoughTheFirstReplicationsMissIt(long seed) {
+        var stream = new RandomStreams(seed).stream("values");
+        double[] values = stop(new SequentialStopping(10, 100_000, 0.2), () -> stream.nextBernoulli(0.01) ? 1 : 0);
+        var share = ReplicationSummary.estimate(values, 0.95);
+        assertEquals(0.01, share.value(), 0.005);
+        assertTrue(share.high() - share.value() <= 0.2 * share.value());
+    }
+
+    private static double[] stop(SequentialStopping rule, DoubleSupplier next) {
+        double[] values = new double[0];
+        while (rule.wanted(values, 0.95) > values.length) {
+            int before = values.length;
+            values = Arrays.copyOf(values, rule.wanted(values, 0.95));
+            for (int i = before; i < values.length; i++) {
+                values[i] = next.getAsDouble();
+            }
+        }
+        return values;
     }
 
     @Test
@@ -53,14 +81,7 @@ class SequentialStoppingTest {
     @SeededTest
     void theDemandIsMetAtTheReplicationWhereItStops(long seed) {
         var stream = new RandomStreams(seed).stream("values");
-        double[] values = new double[0];
-        while (RULE.wanted(values, 0.95) > values.length) {
-            int before = values.length;
-            values = Arrays.copyOf(values, RULE.wanted(values, 0.95));
-            for (int i = before; i < values.length; i++) {
-                values[i] = 1 + stream.nextExponential();
-            }
-        }
+        double[] values = stop(RULE, () -> 1 + stream.nextExponential());
         assertTrue(values.length < 1000, () -> "no precision reached");
         var mean = MeanInterval.studentT(values, 0.95);
         assertTrue(mean.high() - mean.value() <= 0.05 * mean.value());
