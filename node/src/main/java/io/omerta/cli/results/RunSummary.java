@@ -99,10 +99,7 @@ public final class RunSummary {
             new TextTable(
                             shown.stream()
                                     .map(metric -> List.of(
-                                            metric.name(),
-                                            NumberText.estimate(metric.estimate()),
-                                            metric.unit(),
-                                            metric.label()))
+                                            metric.name(), NumberText.mean(metric), metric.unit(), metric.label()))
                                     .toList(),
                             List.of(false, true, false, false))
                     .print(terminal.out(), Integer.MAX_VALUE);

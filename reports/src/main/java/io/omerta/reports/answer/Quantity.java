@@ -23,11 +23,17 @@ public record Quantity(String name, String label, String unit, List<Value> value
 
     /**
      * @param variant "" in a run without variants
-     * @param estimate over replications
+     * @param estimate over the replications that observed it
+     * @param replications all of them
      */
-    public record Value(String variant, Estimate estimate) {
+    public record Value(String variant, Estimate estimate, long replications) {
         public boolean isObserved() {
             return !Double.isNaN(estimate.value());
+        }
+
+        /** See {@link NumberText#among}. */
+        public String among() {
+            return NumberText.among(estimate.count(), replications);
         }
     }
 
@@ -38,7 +44,8 @@ public record Quantity(String name, String label, String unit, List<Value> value
             String variant = variant(metric);
             int prefix = variant.isEmpty() ? 0 : variant.length() + 1;
             int suffix = variant.isEmpty() ? 0 : variant.length() + 3;
-            Value value = new Value(variant, metric.estimate());
+            Value value = new Value(
+                    variant, metric.estimate(), metric.perReplication().size());
             quantities.merge(
                     metric.name().substring(prefix),
                     new Quantity(
@@ -77,9 +84,11 @@ public record Quantity(String name, String label, String unit, List<Value> value
         return estimate.hasInterval() && (estimate.low() != 0 || estimate.high() != 0);
     }
 
-    /** Whether it was observed in every variant and is the same in all. */
+    /** Whether it was observed as often in every variant and is the same in all. */
     public boolean isSame() {
-        return observed().size() == values.size() && spread() == 0;
+        return observed().size() == values.size()
+                && spread() == 0
+                && values.stream().map(Value::among).distinct().count() == 1;
     }
 
     /** How far variants lie apart, from 0 for all the same to 1 for a factor without end. */
@@ -97,7 +106,7 @@ public record Quantity(String name, String label, String unit, List<Value> value
     /** A value with its unit, to three digits, for lists of many. */
     public String shortText(Value value) {
         String number = NumberText.significant(value.estimate().value(), 3);
-        return unit.isEmpty() || !value.isObserved() ? number : number + " " + unit;
+        return completed(number, value);
     }
 
     /** The variants of a run by the names that its metrics give them, in the order of the run. */
@@ -115,6 +124,10 @@ public record Quantity(String name, String label, String unit, List<Value> value
                         && value.estimate().low() == value.estimate().high()
                 ? NumberText.significant(value.estimate().value(), 4)
                 : NumberText.estimate(value.estimate());
-        return unit.isEmpty() || !value.isObserved() ? number : number + " " + unit;
+        return completed(number, value);
+    }
+
+    private String completed(String number, Value value) {
+        return (unit.isEmpty() || !value.isObserved() ? number : number + " " + unit) + value.among();
     }
 }

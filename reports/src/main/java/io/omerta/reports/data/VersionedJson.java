@@ -43,7 +43,7 @@ public record VersionedJson<T extends Record>(Class<T> type, String noun, String
      *
      * @param completion adds what is missing
      */
-    T read(Path file, Consumer<JsonNode> completion) throws IOException {
+    public T read(Path file, Consumer<JsonNode> completion) throws IOException {
         byte[] bytes;
         try {
             bytes = Files.readAllBytes(file);

@@ -59,7 +59,7 @@ final class Measurements {
                 .close();
         html.open("td", "class", "number");
         if (value.isObserved()) {
-            html.text(NumberText.estimate(estimate));
+            html.text(NumberText.estimate(estimate) + value.among());
         } else {
             html.element("span", NumberText.NOT_OBSERVED, "title", "not observed", "aria-label", "not observed");
         }

@@ -1,6 +1,7 @@
 package io.omerta.reports.text;
 
 import io.omerta.sim.record.Estimate;
+import io.omerta.sim.record.Metric;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -142,6 +143,22 @@ public final class NumberText {
             return text;
         }
         return (symmetric ? "(" + text + ")" : text) + "×" + powerOfTen(shift);
+    }
+
+    /** A mean over replications, which says so if some of them observed nothing. */
+    public static String mean(Metric metric) {
+        return estimate(metric.estimate())
+                + among(metric.estimate().count(), metric.perReplication().size());
+    }
+
+    /**
+     * What follows a mean that is of some replications alone, such as " (in 2 of 20)"; "" if it is of all or none. Those that observe
+     * something, the end of a wait for one, are seldom like the others.
+     */
+    public static String among(long observed, long replications) {
+        return observed == 0 || observed >= replications
+                ? ""
+                : " (in " + count(observed) + " of " + count(replications) + ")";
     }
 
     private static String limits(String low, String high) {

@@ -126,7 +126,7 @@ public final class FigureChecks {
                                 : " (" + check.metric().unit() + ")"),
                 NumberText.written(figure.published()),
                 tolerance(check),
-                NumberText.estimate(check.metric().estimate()),
+                NumberText.mean(check.metric()),
                 words(check.found()),
                 words(figure.expected()),
                 check.outcome().name().toLowerCase(Locale.ROOT)));

@@ -16,8 +16,8 @@ import java.util.Map;
 final class VariantDifferences {
     static final String TABLE = "differences";
 
-    /** @param pairs replications that both variants have, observed or not */
-    private record Row(Metric metric, String variant, PairedComparison comparison, int pairs) {}
+    /** @param replications of the variant that has more, observed or not */
+    private record Row(Metric metric, String variant, PairedComparison comparison, int replications) {}
 
     private VariantDifferences() {}
 
@@ -41,7 +41,10 @@ final class VariantDifferences {
             metrics.forEach((variant, own) -> {
                 Metric metric = own.get(name);
                 if (metric != null && !variant.equals(comparison.baseline())) {
-                    rows.add(new Row(metric, variant, compared(metric, reference, level), pairs(metric, reference)));
+                    int most = Math.max(
+                            metric.perReplication().size(),
+                            reference.perReplication().size());
+                    rows.add(new Row(metric, variant, compared(metric, reference, level), most));
                 }
             });
         }
@@ -111,13 +114,10 @@ final class VariantDifferences {
                 cells);
     }
 
-    /** A mean of those replications alone in which both variants observed something says so. */
+    /** A mean of those replications alone that both variants had, and in which both observed something, says so. */
     private static String difference(Row row) {
         Estimate difference = row.comparison().difference();
-        return NumberText.estimate(difference)
-                + (difference.count() == 0 || difference.count() == row.pairs()
-                        ? ""
-                        : " (in " + difference.count() + " of " + row.pairs() + ")");
+        return NumberText.estimate(difference) + NumberText.among(difference.count(), row.replications());
     }
 
     private static String probability(double p) {

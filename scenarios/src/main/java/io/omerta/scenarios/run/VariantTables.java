@@ -31,7 +31,7 @@ final class VariantTables {
             String name =
                     metric.name().substring(slash + 1) + (metric.unit().isEmpty() ? "" : " (" + metric.unit() + ")");
             List<String> row = rows.computeIfAbsent(name, key -> new ArrayList<>(emptyRow(key, variants.size())));
-            row.set(1 + variants.indexOf(variant), NumberText.estimate(metric.estimate()));
+            row.set(1 + variants.indexOf(variant), NumberText.mean(metric));
         }
         List<String> columns = new ArrayList<>(List.of("metric"));
         columns.addAll(variants);

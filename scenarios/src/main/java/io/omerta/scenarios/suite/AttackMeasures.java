@@ -1,10 +1,8 @@
 package io.omerta.scenarios.suite;
 
-import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.suite.AttackResult.Measure;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Chart.Axis;
-import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Table;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,7 +20,7 @@ final class AttackMeasures {
     /** A measure with the attack that it is of. */
     private record Named(AttackResult attack, Measure measure) {
         String label() {
-            return attack.id() + (measure.variant().isEmpty() ? "" : " " + measure.variant());
+            return attack.id() + (measure.variant().isEmpty() ? "" : " " + measure.variant()) + measure.among();
         }
     }
 
@@ -44,11 +42,11 @@ final class AttackMeasures {
             byVariant.forEach((variant, measures) -> rows.add(List.of(
                     attack.id(),
                     variant,
-                    words(attack, measures, Measure.RETURN),
-                    words(attack, measures, Measure.DETECTION),
+                    words(measures, Measure.RETURN),
+                    words(measures, Measure.DETECTION),
                     measures.stream()
                             .filter(measure -> !COLUMNS.contains(measure.name()))
-                            .map(measure -> measure.name().replace('_', ' ') + " " + words(attack, measure))
+                            .map(measure -> measure.name().replace('_', ' ') + " " + measure.text())
                             .collect(Collectors.joining("; ")))));
         }
         return rows.isEmpty()
@@ -63,18 +61,12 @@ final class AttackMeasures {
                         rows));
     }
 
-    private static String words(AttackResult attack, List<Measure> measures, String name) {
+    private static String words(List<Measure> measures, String name) {
         return measures.stream()
                 .filter(measure -> measure.name().equals(name))
                 .findFirst()
-                .map(measure -> words(attack, measure))
+                .map(Measure::text)
                 .orElse("");
-    }
-
-    private static String words(AttackResult attack, Measure measure) {
-        return NumberText.estimate(
-                        new Estimate(measure.value(), measure.low(), measure.high(), attack.confidence(), "", 0))
-                + (measure.unit().isEmpty() ? "" : " " + measure.unit());
     }
 
     static List<Chart> charts(List<AttackResult> attacks) {

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.suite;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.reports.data.JsonFormat;
 import io.omerta.reports.data.VersionedJson;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -46,11 +48,20 @@ public record AttackRecord(int schemaVersion, String commit, List<AttackResult> 
      */
     public static AttackRecord read(Path place) {
         try {
-            return FORMAT.read(Files.isDirectory(place) ? place.resolve(NAME) : place);
+            return FORMAT.read(Files.isDirectory(place) ? place.resolve(NAME) : place, AttackRecord::complete);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw InvalidInputException.ofFile("cannot read " + place, e);
         }
+    }
+
+    /** Earlier records do not say how often a measure was observed. */
+    private static void complete(JsonNode record) {
+        record.path("attacks").forEach(attack -> attack.path("measures").forEach(measure -> {
+            if (measure instanceof ObjectNode fields && !fields.has("observed") && !fields.has("replications")) {
+                fields.put("observed", 0).put("replications", 0);
+            }
+        }));
     }
 }

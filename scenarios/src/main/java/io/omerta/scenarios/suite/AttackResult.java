@@ -1,10 +1,12 @@
 package io.omerta.scenarios.suite;
 
+import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.load.AttackFolder.Entry;
 import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.run.AttackTrial;
 import io.omerta.scenarios.run.Occurrences;
 import io.omerta.scenarios.run.RunOutcome;
+import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
@@ -96,6 +98,8 @@ public record AttackResult(
      * @param low lower limit of its interval, or NaN
      * @param high upper limit of its interval, or NaN
      * @param quantiles over replications: least, quartiles and most
+     * @param observed replications that have a value of it
+     * @param replications all of them; 0 if that was not recorded
      */
     public record Measure(
             String name,
@@ -105,7 +109,9 @@ public record AttackResult(
             double value,
             double low,
             double high,
-            List<Double> quantiles) {
+            List<Double> quantiles,
+            long observed,
+            long replications) {
         /** What the attacker gains. */
         public static final String RETURN = "return";
 
@@ -135,7 +141,24 @@ public record AttackResult(
                     metric.estimate().value(),
                     metric.estimate().low(),
                     metric.estimate().high(),
-                    quantiles);
+                    quantiles,
+                    metric.estimate().count(),
+                    metric.perReplication().size());
+        }
+
+        /** With its interval and unit, and how often it was observed if not always. */
+        String text() {
+            return NumberText.estimate(new Estimate(value, low, high, Double.NaN, "", observed))
+                    + (unit.isEmpty() ? "" : " " + unit)
+                    + among();
+        }
+
+        String among() {
+            return NumberText.among(observed, replications);
+        }
+
+        Occurrences occurrences() {
+            return new Occurrences(observed, replications);
         }
     }
 

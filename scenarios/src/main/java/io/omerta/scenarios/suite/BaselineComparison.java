@@ -5,7 +5,6 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.Occurrences;
 import io.omerta.scenarios.suite.AttackResult.Measure;
 import io.omerta.scenarios.suite.AttackResult.Trial;
-import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * What is different from an earlier run: verdicts, how often attacks succeed, and measures that lie outside each other's
- * intervals. It is a regression, and violated, if an attack pays off more than a tenth sooner than it did.
+ * intervals or are observed more or less often. It is a regression, and violated, if an attack pays off more than a tenth sooner than it did.
  */
 public final class BaselineComparison {
     /** Of the time until an attack pays off. */
@@ -108,7 +107,7 @@ public final class BaselineComparison {
             was.measures().stream()
                     .filter(earlier -> earlier.name().equals(measure.name())
                             && earlier.variant().equals(measure.variant()))
-                    .forEach(earlier -> compare(is, earlier, measure));
+                    .forEach(earlier -> compare(is, earlier, was.confidence(), measure));
         }
     }
 
@@ -117,19 +116,23 @@ public final class BaselineComparison {
         if (was.seeds() == 0 || is.seeds() == 0) {
             return was.outcome() != is.outcome();
         }
-        Occurrences before = was.occurrences();
-        Occurrences now = is.occurrences();
+        return differ(was.occurrences(), levelWas, is.occurrences(), levelIs);
+    }
+
+    private static boolean differ(Occurrences before, double levelWas, Occurrences now, double levelIs) {
         return before.atMost(levelWas) < now.atLeast(levelIs) || now.atMost(levelIs) < before.atLeast(levelWas);
     }
 
-    private void compare(AttackResult attack, Measure was, Measure is) {
+    private void compare(AttackResult attack, Measure was, double levelWas, Measure is) {
         // What never paid off was not observed to, and has no value.
         boolean regression = is.name().equals(Measure.BREAK_EVEN)
                 && (is.value() < (1 - LARGEST_FALL) * was.value()
                         || (Double.isNaN(was.value()) && !Double.isNaN(is.value())));
-        boolean cameOrWent = Double.isNaN(was.value()) != Double.isNaN(is.value());
+        boolean cameOrWent = Double.isNaN(was.value()) != Double.isNaN(is.value())
+                || differ(was.occurrences(), levelWas, is.occurrences(), attack.confidence());
         if (regression || cameOrWent || (outside(is.value(), was) && outside(was.value(), is))) {
-            changes.add(new Change(attack, is.variant(), is.name().replace('_', ' '), text(was), text(is), regression));
+            changes.add(
+                    new Change(attack, is.variant(), is.name().replace('_', ' '), was.text(), is.text(), regression));
         }
     }
 
@@ -138,11 +141,6 @@ public final class BaselineComparison {
         double low = Double.isNaN(measure.low()) ? measure.value() : measure.low();
         double high = Double.isNaN(measure.high()) ? measure.value() : measure.high();
         return value < low || value > high;
-    }
-
-    private static String text(Measure measure) {
-        return NumberText.estimate(new Estimate(measure.value(), measure.low(), measure.high(), 0.95, "", 0))
-                + (measure.unit().isEmpty() ? "" : " " + measure.unit());
     }
 
     private void add(AttackResult attack, String variant, String what, String before, String now) {

@@ -85,7 +85,7 @@ final class SweepCharts {
         return new Chart.Lines(
                 metric.name() + "-lines",
                 metric.label() + " by " + scale.key(),
-                "Mean over replications with the band of its confidence interval.",
+                "Mean over replications with the band of its confidence interval." + gaps(metric),
                 scale.axis(),
                 Chart.Axis.linear(metric.label(), metric.unit()),
                 series,
@@ -109,7 +109,7 @@ final class SweepCharts {
         return new Chart.Bars(
                 metric.name() + "-bars",
                 metric.label() + " by " + across.key(),
-                "Mean over replications with its confidence interval.",
+                "Mean over replications with its confidence interval." + gaps(metric),
                 across.key(),
                 Chart.Axis.linear(metric.label(), metric.unit()),
                 across.values(),
@@ -130,7 +130,7 @@ final class SweepCharts {
         return new Chart.HeatMap(
                 metric.name() + "-map",
                 metric.label() + " by " + down.key() + " and " + across.key(),
-                "Mean over replications.",
+                "Mean over replications." + gaps(metric),
                 down.key(),
                 across.key(),
                 metric.label(),
@@ -138,6 +138,20 @@ final class SweepCharts {
                 down.values(),
                 across.values(),
                 values);
+    }
+
+    /** What a caption says if some means are not of all replications. */
+    private String gaps(Metric shown) {
+        long partial = points.stream()
+                .map(point -> point.get(shown.name()))
+                .filter(metric -> metric != null
+                        && metric.estimate().count() > 0
+                        && metric.estimate().count() < metric.perReplication().size())
+                .count();
+        return partial == 0
+                ? ""
+                : " At " + partial + " of " + points.size()
+                        + " points it is of those alone that observed it; the table says how many.";
     }
 
     private Estimate estimate(int point, String name) {

@@ -174,7 +174,7 @@ public final class SweepReport {
             }
             for (String name : metrics) {
                 Metric metric = metric(i, name);
-                row.add(metric == null ? NumberText.NOT_OBSERVED : NumberText.estimate(metric.estimate()));
+                row.add(metric == null ? NumberText.NOT_OBSERVED : NumberText.mean(metric));
             }
             rows.add(row);
         }

@@ -54,7 +54,7 @@ class VariantDifferencesTest {
     void ofDifferentNumbersOfReplicationsTheCommonOnesAreCompared() {
         Table table = table(Map.of("off", BASELINE), Map.of("on", new double[] {11, 21}));
 
-        assertEquals("1 ± 0", table.rows().get(0).get(2));
+        assertEquals("1 ± 0 (in 2 of 4)", table.rows().get(0).get(2));
     }
 
     @Test

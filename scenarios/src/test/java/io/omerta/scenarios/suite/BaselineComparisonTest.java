@@ -76,6 +76,19 @@ class BaselineComparisonTest {
         assertEquals(List.of(), compare(unseen, unseen).lines());
     }
 
+    @Test
+    void anAttackThatIsFoundAsSoonButSeldomIsAChange() {
+        assertEquals(
+                List.of(), compare(attack(0, found(100)), attack(0, found(97))).lines());
+        assertEquals(
+                List.of("A1 defended: detection was 5.0 ± 1.0 s, is 5.0 ± 1.0 s (in 10 of 100)"),
+                compare(attack(0, found(100)), attack(0, found(10))).lines());
+    }
+
+    private static Measure found(int times) {
+        return new Measure(Measure.DETECTION, "defended", "detection", "s", 5, 4, 6, List.of(), times, 100);
+    }
+
     private static BaselineComparison compare(AttackResult before, AttackResult now) {
         return BaselineComparison.of("before", new AttackRecord("unknown", List.of(before)), List.of(now));
     }
@@ -94,11 +107,20 @@ class BaselineComparisonTest {
     }
 
     private static Measure days(double value) {
-        return new Measure(Measure.BREAK_EVEN, "defended", "break-even", "d", value, value, value, List.of());
+        return new Measure(Measure.BREAK_EVEN, "defended", "break-even", "d", value, value, value, List.of(), 0, 0);
     }
 
     private static Measure gain(double value, double halfWidth) {
         return new Measure(
-                Measure.RETURN, "defended", "return", "cr", value, value - halfWidth, value + halfWidth, List.of());
+                Measure.RETURN,
+                "defended",
+                "return",
+                "cr",
+                value,
+                value - halfWidth,
+                value + halfWidth,
+                List.of(),
+                0,
+                0);
     }
 }

@@ -1,0 +1,78 @@
+package io.omerta.cli.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.cli.Omerta;
+import io.omerta.cli.SmallScenario;
+import io.omerta.cli.Transcript;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With a fanout of 2 a rumour seldom reaches nine tenths of the nodes, and the time that this takes is that of the lucky ones. */
+class SeldomObservedTest {
+    private static final String SCENARIO =
+            """
+            schema_version: 1
+            replications: 20
+            network: {preset: omerta, nodes: 60}
+            workload: {type: gossip, fanout: 2, messages: 1}
+            report: {lead: [gossip.t90]}
+            """;
+
+    private static final String SELDOM = "(in 2 of 20)";
+
+    @TempDir
+    private Path folder;
+
+    private List<String> printed(String command, String more) {
+        Transcript transcript = Transcript.ofFiles();
+        Path file = SmallScenario.write(folder, "lucky.yaml", SCENARIO + more);
+        int exit = Omerta.run(
+                transcript.terminal(),
+                command,
+                file.toString(),
+                "--out",
+                folder.resolve("out").toString());
+        assertEquals(0, exit, transcript.err());
+        return transcript.out().lines().toList();
+    }
+
+    private static String line(List<String> lines, String beginning) {
+        return lines.stream()
+                .map(String::strip)
+                .filter(line -> line.startsWith(beginning))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String page() throws IOException {
+        return Files.readString(folder.resolve("out/latest/index.html"));
+    }
+
+    @Test
+    void aRunSaysSoOfThatMeanAlone() throws IOException {
+        List<String> lines = printed("run", "");
+        assertTrue(line(lines, "gossip.t90").contains(SELDOM), lines.toString());
+        assertEquals(1, lines.stream().filter(line -> line.contains("(in ")).count(), lines.toString());
+        assertTrue(page().contains(" ms " + SELDOM), "in its answer");
+    }
+
+    @Test
+    void soDoVariants() {
+        String row = line(printed("run", SmallScenario.VARIANTS.replace("fanout: 1", "fanout: 2")), "gossip.t90");
+        assertTrue(row.contains(SELDOM) && !row.endsWith(")"), row);
+    }
+
+    @Test
+    void soDoTheTableAndTheChartOfASweep() throws IOException {
+        List<String> lines =
+                printed("sweep", "sweep: {axes: [{key: workload.fanout, values: [2, 8]}], metrics: [gossip.t90]}\n");
+        assertTrue(line(lines, "2 ").endsWith(SELDOM), lines.toString());
+        assertTrue(page().contains("At 1 of 2 points it is of those alone that observed it"));
+    }
+}
