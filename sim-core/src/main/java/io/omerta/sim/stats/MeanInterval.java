@@ -42,13 +42,11 @@ public final class MeanInterval {
             return studentT(values, level);
         }
         if (ProportionInterval.isOfTrials(present)) {
-            long successes = Arrays.stream(present).filter(value -> value == 1).count();
+            Estimate below = ProportionInterval.ofTrials(present, level, Bound.LOWER);
             return new Estimate(
-                    (double) successes / present.length,
-                    ProportionInterval.clopperPearson(successes, present.length, level, Bound.LOWER)
-                            .low(),
-                    ProportionInterval.clopperPearson(successes, present.length, level, Bound.UPPER)
-                            .high(),
+                    below.value(),
+                    below.low(),
+                    ProportionInterval.ofTrials(present, level, Bound.UPPER).high(),
                     level,
                     "Clopper-Pearson (one-sided)",
                     present.length);

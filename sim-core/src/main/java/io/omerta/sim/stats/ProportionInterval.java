@@ -1,6 +1,7 @@
 package io.omerta.sim.stats;
 
 import io.omerta.sim.record.Estimate;
+import java.util.Arrays;
 import org.apache.commons.statistics.distribution.BetaDistribution;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
@@ -21,23 +22,37 @@ public final class ProportionInterval {
 
     private static final NormalDistribution STANDARD_NORMAL = NormalDistribution.of(0, 1);
 
+    private static final double PER_CENT = 100;
+
     private ProportionInterval() {}
 
     /**
-     * Whether values say of single trials that something was so (1) or not (0), and both came about. Where all are equal they may
+     * Whether values say of single trials that something was so (1, or 100 per cent) or not (0), and both came about. Where all are equal they may
      * as well be shares that came out the same, of which nobody knows how many trials each is of.
      */
     public static boolean isOfTrials(double[] values) {
-        boolean succeeded = false;
-        boolean failed = false;
-        for (double value : values) {
-            if (value != 0 && value != 1) {
-                return false;
-            }
-            succeeded |= value == 1;
-            failed |= value == 0;
-        }
-        return succeeded && failed;
+        double yes = largest(values);
+        return (yes == 1 || yes == PER_CENT)
+                && Arrays.stream(values).allMatch(value -> value == 0 || value == yes)
+                && Arrays.stream(values).anyMatch(value -> value == 0);
+    }
+
+    /** The mean of values that are {@linkplain #isOfTrials of trials}, with its exact interval. */
+    static Estimate ofTrials(double[] values, double level, Bound bound) {
+        double yes = largest(values);
+        long successes = Arrays.stream(values).filter(value -> value == yes).count();
+        Estimate share = clopperPearson(successes, values.length, level, bound);
+        return new Estimate(
+                yes * successes / values.length,
+                yes * share.low(),
+                yes * share.high(),
+                level,
+                share.method(),
+                values.length);
+    }
+
+    private static double largest(double[] values) {
+        return Arrays.stream(values).max().orElse(0);
     }
 
     /**

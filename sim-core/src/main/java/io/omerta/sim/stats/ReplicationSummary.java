@@ -42,11 +42,7 @@ public final class ReplicationSummary {
     public static Estimate estimate(double[] values, double level) {
         double[] present = Observations.present(values);
         return ProportionInterval.isOfTrials(present)
-                ? ProportionInterval.clopperPearson(
-                        Arrays.stream(present).filter(value -> value == 1).count(),
-                        present.length,
-                        level,
-                        ProportionInterval.Bound.TWO_SIDED)
+                ? ProportionInterval.ofTrials(present, level, ProportionInterval.Bound.TWO_SIDED)
                 : MeanInterval.studentT(values, level);
     }
 

@@ -51,6 +51,17 @@ class ReplicationSummaryTest {
     }
 
     @Test
+    void soHasOneInPerCent() {
+        var estimate = ReplicationSummary.estimate(new double[] {100, 0, 0, 0}, 0.95);
+        assertEquals(25, estimate.value());
+        assertEquals(0.63, estimate.low(), 5e-3);
+        assertEquals(80.59, estimate.high(), 5e-3);
+        assertEquals(
+                "Student t",
+                ReplicationSummary.estimate(new double[] {100, 1, 0, 0}, 0.95).method());
+    }
+
+    @Test
     void noReplicationGivesNoMetric() {
         assertEquals(List.of(), ReplicationSummary.metrics(List.of()));
     }
