@@ -104,6 +104,13 @@ class SweepCommandTest {
     }
 
     @Test
+    void aDesignTellsWhereItTakesChanceForAFactor() {
+        String idle = SCREENING.replace("workload.fanout, from: 2, to: 12", "network.nodes, from: 60, to: 66");
+        assertEquals(0, sweep(idle), transcript.err());
+        assertTrue(transcript.out().contains("chance, which is counted to the factors"), transcript.out());
+    }
+
+    @Test
     void sobolIndicesHaveIntervals() {
         String sobol = SCREENING.replace("method: morris", "method: sobol").replace("trajectories: 3", "rows: 4");
         assertEquals(0, sweep(sobol), transcript.err());

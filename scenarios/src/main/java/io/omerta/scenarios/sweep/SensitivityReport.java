@@ -84,8 +84,12 @@ final class SensitivityReport {
         if (!scenario.expectations().isEmpty() || !scenario.figures().isEmpty() || scenario.attack() != null) {
             notes.add(Warnings.note("a sweep with a method judges no expectations, figures or attacks; a run does"));
         }
+        if (scenario.precision() != null) {
+            notes.add(Warnings.note("a sweep with a method seeks no precision: every point has replications.at_most"));
+        }
         if (complete) {
             sweep.metrics().forEach(metric -> notes.addAll(gaps(metric)));
+            notes.addAll(DesignChance.warnings(sweep.metrics(), runs, scenario.replications()));
         }
         return notes;
     }

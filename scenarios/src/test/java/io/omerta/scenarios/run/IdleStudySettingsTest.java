@@ -92,6 +92,7 @@ class IdleStudySettingsTest {
     void aFactorOfADesignThatTheRulesDoNotRead(int from, int to) {
         Scenario scenario = Runs.scenario(
                 SOCIETY,
+                "replications=2",
                 "sweep={method: morris, trajectories: 2, levels: 2, metrics: [trust.mean], factors: [{key: economy.money.mint_factor,"
                         + " from: " + from + ", to: " + to + "}]}");
 

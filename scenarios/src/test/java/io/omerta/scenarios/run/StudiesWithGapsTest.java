@@ -37,21 +37,27 @@ class StudiesWithGapsTest {
             replications: 1
             """;
 
+    private static final String ONE_REPLICATION =
+            "Warning: what chance does is counted to the factors, and one replication cannot tell"
+                    + " how much that is; --replications 2 can";
+
     @ParameterizedTest
     @CsvSource({"'sobol, rows: 8', it has no indices", "morris, between the other points alone"})
     void aDesignWarnsOfPointsWithoutAValue(String method, String consequence) {
         List<String> warnings = design(method, "gossip.t90").warnings();
 
-        assertEquals(1, warnings.size(), warnings::toString);
+        assertEquals(List.of(ONE_REPLICATION), warnings.subList(1, warnings.size()));
         assertTrue(warnings.get(0).contains("gossip.t90 has no value at "), warnings.get(0));
         assertTrue(warnings.get(0).contains(consequence), warnings.get(0));
     }
 
     @Test
     void aDesignWarnsThatItJudgesNoExpectation() {
-        assertEquals(List.of(), design("morris", "network.sent").warnings());
+        assertEquals(List.of(ONE_REPLICATION), design("morris", "network.sent").warnings());
         assertEquals(
-                List.of("Warning: a sweep with a method judges no expectations, figures or attacks; a run does"),
+                List.of(
+                        "Warning: a sweep with a method judges no expectations, figures or attacks; a run does",
+                        ONE_REPLICATION),
                 design("morris", "network.sent", "expect=[{metric: network.sent, at_most: 5}]")
                         .warnings());
     }

@@ -1,0 +1,57 @@
+package io.omerta.scenarios.sweep;
+
+import io.omerta.reports.text.NumberText;
+import io.omerta.scenarios.run.Warnings;
+import io.omerta.sim.stats.ChanceShare;
+import java.util.Arrays;
+import java.util.List;
+
+/** Warns where a design takes chance for the effect of its factors. */
+final class DesignChance {
+    private static final double HARMLESS = 0.05;
+
+    private DesignChance() {}
+
+    /** @param runs all replications of all points, in the order of their points */
+    static List<String> warnings(List<String> metrics, List<PointRun> runs, int replications) {
+        if (replications == 1) {
+            return List.of(
+                    Warnings.note("what chance does is counted to the factors, and one replication cannot tell how much"
+                            + " that is; --replications 2 can"));
+        }
+        return metrics.stream()
+                .flatMap(metric -> warning(metric, values(metric, runs, replications)).stream())
+                .toList();
+    }
+
+    /** Of the points at which every replication has one. */
+    private static double[][] values(String metric, List<PointRun> runs, int replications) {
+        double[][] values = new double[runs.size() / replications][replications];
+        for (int i = 0; i < runs.size(); i++) {
+            values[i / replications][i % replications] = runs.get(i).value(metric);
+        }
+        return Arrays.stream(values)
+                .filter(point -> Arrays.stream(point).allMatch(Double::isFinite))
+                .toArray(double[][]::new);
+    }
+
+    private static List<String> warning(String metric, double[][] values) {
+        if (values.length < 2) {
+            return List.of();
+        }
+        ChanceShare chance = ChanceShare.of(values);
+        if (chance.share() <= HARMLESS) {
+            return List.of();
+        }
+        if (chance.share() == 1) {
+            return List.of(
+                    Warnings.note("all the variance of " + metric + " may be chance, which is counted to the factors;"
+                            + " more replications tell whether they matter"));
+        }
+        return List.of(
+                Warnings.note("about " + NumberText.fixed(100 * chance.share(), 0) + " % of the variance of " + metric
+                        + " is chance, which is counted to the factors; some "
+                        + NumberText.significant(chance.replicationsFor(HARMLESS), 2)
+                        + " replications leave " + NumberText.percentWritten(HARMLESS)));
+    }
+}
