@@ -2,7 +2,6 @@ package io.omerta.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -293,10 +292,12 @@ class SideBySideTest {
 
         assertEquals(Completion.INTERRUPTED, outcome.result().completion());
         assertEquals(10, outcome.traces().size());
-        assertNotEquals(List.of(), differences(outcome));
+        String told = differences(outcome).toString();
+        assertTrue(told.contains(" (in 3 of 5)"), told);
         assertEquals(
-                differences(Runs.run(Runs.scenario(Runs.GOSSIP_VARIANTS, compared, "replications=3"))),
-                differences(outcome));
+                differences(Runs.run(Runs.scenario(Runs.GOSSIP_VARIANTS, compared, "replications=3")))
+                        .toString(),
+                told.replace(" (in 3 of 5)", ""));
     }
 
     @Test
