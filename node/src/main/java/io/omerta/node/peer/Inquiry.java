@@ -1,6 +1,5 @@
 package io.omerta.node.peer;
 
-import io.omerta.node.host.Carrier;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.host.HostListener;
 import io.omerta.node.host.LiveHost;
@@ -66,7 +65,7 @@ final class Inquiry implements AutoCloseable {
                         INPUT_BYTES_MAX,
                         clock.steady(),
                         new InMemoryJournal(),
-                        new ToLink(link, numbers),
+                        new LinkCarrier(numbers, () -> link),
                         failed),
                 this::take);
     }
@@ -120,17 +119,5 @@ final class Inquiry implements AutoCloseable {
     @Override
     public void close() {
         host.halt();
-    }
-
-    private record ToLink(Link link, PeerNumbers numbers) implements Carrier {
-        @Override
-        public boolean isPeer(int to) {
-            return numbers.peer(to).isPresent();
-        }
-
-        @Override
-        public void send(int to, byte[] payload) {
-            numbers.peer(to).ifPresent(peer -> link.send(peer, payload));
-        }
     }
 }

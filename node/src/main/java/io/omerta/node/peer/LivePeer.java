@@ -193,6 +193,7 @@ public final class LivePeer implements AutoCloseable {
     private final Self self;
     private final Ports ports;
     private final PeerNumbers numbers;
+    private final Carrier carrier;
     private final SessionBook book;
 
     // Both are guarded by this object.
@@ -211,6 +212,7 @@ public final class LivePeer implements AutoCloseable {
         this.ports = ports;
         this.book = book;
         this.numbers = new PeerNumbers(self.identity().peerId(), NUMBERS_MAX);
+        this.carrier = new LinkCarrier(numbers, () -> link);
         this.life = caution == null ? acting() : listening(caution);
     }
 
@@ -299,7 +301,7 @@ public final class LivePeer implements AutoCloseable {
                         INPUT_BYTES_MAX,
                         clock,
                         journal,
-                        new ToLink(),
+                        carrier,
                         listener),
                 machine);
     }
@@ -438,29 +440,17 @@ public final class LivePeer implements AutoCloseable {
         disconnect();
     }
 
-    private final class ToLink implements Carrier {
-        @Override
-        public boolean isPeer(int to) {
-            return numbers.peer(to).isPresent();
-        }
-
-        @Override
-        public void send(int to, byte[] payload) {
-            Link carrying = link;
-            if (carrying != null) {
-                numbers.peer(to).ifPresent(peer -> carrying.send(peer, payload));
-            }
-        }
-    }
-
     private final class Received implements LinkListener {
         @Override
         public void received(PeerId from, byte[] message) {
             Life now = life;
             int sender = numbers.number(from);
             if (now.recollection() == null && Recall.isQuestion(message)) {
-                now.host().serve(sender, () -> new ToLink()
-                        .send(sender, Recall.of(now.peer(), from).toFrame()));
+                now.host()
+                        .serve(
+                                sender,
+                                () -> carrier.send(
+                                        sender, Recall.of(now.peer(), from).toFrame()));
             } else {
                 now.host().receive(sender, message);
             }

@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import static io.omerta.node.service.TestNodes.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -103,12 +103,6 @@ class ReturningNodeTest {
     private void publish(RunningNode node) throws InterruptedException {
         long height = sign(node).height();
         await(() -> neighbour.look(peer -> peer.knows(node.peerId())) >= height);
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(20);
-        }
     }
 
     private static NodeRefusedException end(RunningNode node) {

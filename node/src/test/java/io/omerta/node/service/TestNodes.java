@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.function.BooleanSupplier;
 
 /** Members of one network on loopback, which meet within moments. */
 final class TestNodes {
@@ -56,6 +57,13 @@ final class TestNodes {
                 null,
                 clock,
                 new EventLog(nowhere, LogLevel.ERROR, LogFormat.TEXT)));
+    }
+
+    /** Without a limit: a test that waits so has a timeout. */
+    static void await(BooleanSupplier condition) throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            Thread.sleep(20);
+        }
     }
 
     /** As others ask it. */

@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import static io.omerta.node.host.SetClock.ahead;
+import static io.omerta.node.service.TestNodes.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -73,12 +73,6 @@ class WrongClockTest {
         RunningNode node = start(folder, clock);
         await(() -> node.troubles().isEmpty());
         return node;
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(20);
-        }
     }
 
     private boolean isLogged(String words) {

@@ -31,7 +31,7 @@ public record Quantity(String name, String label, String unit, List<Value> value
             return !Double.isNaN(estimate.value());
         }
 
-        /** See {@link NumberText#among}. */
+        /** See {@link NumberText#among(long, long)}. */
         public String among() {
             return NumberText.among(estimate.count(), replications);
         }

@@ -147,8 +147,12 @@ public final class NumberText {
 
     /** A mean over replications, which says so if some of them observed nothing. */
     public static String mean(Metric metric) {
-        return estimate(metric.estimate())
-                + among(metric.estimate().count(), metric.perReplication().size());
+        return estimate(metric.estimate()) + among(metric);
+    }
+
+    /** {@link #among(long, long)} for the mean of a metric. */
+    public static String among(Metric metric) {
+        return among(metric.estimate().count(), metric.perReplication().size());
     }
 
     /**

@@ -39,9 +39,9 @@ final class MeasuredText {
     /** What follows a claim that rests on an interval, if that has no width; else "". */
     static String ifAllEqual(Estimate mean) {
         return EqualObservations.areIn(mean)
-                ? "; the same in all, taken as exact: another value has a probability below "
-                        + NumberText.significant(100 * EqualObservations.othersAtMost(mean.count(), mean.level()), 3)
-                        + " %, with " + percent(mean.level()) + " confidence"
+                ? "; the same in all, taken as exact: another value has a probability "
+                        + new Occurrences(0, mean.count()).bound(mean.level()) + ", with " + percent(mean.level())
+                        + " confidence"
                 : "";
     }
 

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.sweep;
 
+import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
@@ -144,9 +145,7 @@ final class SweepCharts {
     private String gaps(Metric shown) {
         long partial = points.stream()
                 .map(point -> point.get(shown.name()))
-                .filter(metric -> metric != null
-                        && metric.estimate().count() > 0
-                        && metric.estimate().count() < metric.perReplication().size())
+                .filter(metric -> metric != null && !NumberText.among(metric).isEmpty())
                 .count();
         return partial == 0
                 ? ""

@@ -32,8 +32,9 @@ public record ChanceShare(double share, int replications) {
             }
         }
         double ofOne = Arrays.stream(deviations).mapToDouble(Tally::variance).sum() / (replications - 1);
-        boolean varies = means.variance() > 0 && !EqualObservations.areIn(means);
-        return new ChanceShare(varies ? Math.min(1, ofOne / replications / means.variance()) : 0, replications);
+        return new ChanceShare(
+                EqualObservations.areIn(means) ? 0 : Math.min(1, ofOne / replications / means.variance()),
+                replications);
     }
 
     /** The replications that would leave so large a share; infinite where nothing but chance was seen. */

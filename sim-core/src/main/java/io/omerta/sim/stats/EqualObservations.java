@@ -25,7 +25,7 @@ public final class EqualObservations {
     }
 
     /** How probable any other value may be after so many equal ones, at a confidence level: a one-sided bound. */
-    public static double othersAtMost(long count, double level) {
+    static double othersAtMost(long count, double level) {
         return ProportionInterval.clopperPearson(0, count, level, ProportionInterval.Bound.UPPER)
                 .high();
     }
