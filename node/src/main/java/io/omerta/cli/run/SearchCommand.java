@@ -21,6 +21,7 @@ import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.search.ObjectiveValues;
 import io.omerta.scenarios.search.OtherViolations;
 import io.omerta.scenarios.search.SearchReport;
 import io.omerta.scenarios.search.SearchTries;
@@ -96,10 +97,11 @@ public final class SearchCommand implements Callable<Integer> {
     private CliExit run(Scenario scenario, SearchedSettings settings, CancellationToken cancellation)
             throws IOException {
         SearchSpec search = settings.search();
+        ObjectiveValues values = new ObjectiveValues(search);
         SearchTries tries = new SearchTries(search);
         Map<String, String> beginning = settings.beginning(scenario);
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            Runs runs = new Runs(progress, cancellation);
+            Runs runs = new Runs(progress, cancellation, values);
             int[] begun = new int[1];
             Found departures = Search.of(search, scenario.seed(), (departure, repetition) -> {
                 Map<String, String> changes = from(beginning, departure);
@@ -113,7 +115,7 @@ public final class SearchCommand implements Callable<Integer> {
                 if (cancellation.isCancelled()) {
                     return null; // a run of fewer replications than the others would win by luck
                 }
-                List<Double> metrics = metrics(search, result);
+                List<Double> metrics = values.add(result);
                 tries.add(changes, seed, result, metrics);
                 return metrics;
             });
@@ -136,34 +138,21 @@ public final class SearchCommand implements Callable<Integer> {
         }
     }
 
-    /** What the objectives came to in a run; nothing was observed in one without a result. */
-    private static List<Double> metrics(SearchSpec search, @Nullable RunResult result) {
-        return search.objectives().stream()
-                .map(objective -> result == null ? Double.NaN : value(result, objective.metric()))
-                .toList();
-    }
-
-    private static double value(RunResult result, String metric) {
-        return result.metrics().stream()
-                .filter(each -> each.name().equals(metric))
-                .mapToDouble(each -> each.estimate().value())
-                .findFirst()
-                .orElse(Double.NaN); // a setting may put another workload in
-    }
-
     /** The runs of one search. */
     private final class Runs {
         private final BuildInfo build = BuildInfo.ofProcess();
         private final OtherViolations violations = new OtherViolations();
         private final ProgressLine progress;
         private final CancellationToken cancellation;
+        private final ObjectiveValues values;
 
         /** Tries whose values are each valid, but not together or with the rest of the scenario; and the command of the first. */
         private int unfitCount;
 
         private String firstUnfit = "";
 
-        Runs(ProgressLine progress, CancellationToken cancellation) {
+        Runs(ProgressLine progress, CancellationToken cancellation, ObjectiveValues values) {
+            this.values = values;
             this.progress = progress;
             this.cancellation = cancellation;
         }
@@ -211,6 +200,7 @@ public final class SearchCommand implements Callable<Integer> {
 
         List<String> warnings(RunResult shown) {
             List<String> warnings = new ArrayList<>(violations.warnings(shown));
+            warnings.addAll(values.warnings());
             if (unfitCount > 0) {
                 warnings.add(Warnings.note("the values of " + unfitCount + " of the search's tries do not go together;"
                         + " this says why for the first: " + firstUnfit));

@@ -55,6 +55,17 @@ class SearchCommandTest {
     }
 
     @Test
+    void aMistakeInASearchIsNotTakenForAgentsInTheWrongWorkload() {
+        Transcript transcript = Transcript.ofFiles();
+        Path scenario = SmallScenario.write(folder, "small.yaml", SEARCH.replace("runs: 10", "runs: many"));
+        assertEquals(3, Omerta.run(transcript.terminal(), "search", scenario.toString()));
+        assertEquals(
+                1,
+                transcript.err().lines().filter(line -> line.contains("error:")).count(),
+                transcript.err());
+    }
+
+    @Test
     void aRunOfWhatWasFoundLeavesTheSearchAsItIs() throws IOException {
         String told = search(SEARCH, 0);
         Path tries = folder.resolve("out/latest/tries.csv").toRealPath();

@@ -9,6 +9,7 @@ import io.omerta.cli.Transcript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,20 +25,18 @@ class SeldomObservedTest {
             report: {lead: [gossip.t90]}
             """;
 
-    private static final String SELDOM = "(in 2 of 20)";
+    private static final String SELDOM = "(in 2 of 20; 90 % unfinished)";
 
     @TempDir
     private Path folder;
 
-    private List<String> printed(String command, String more) {
+    private List<String> printed(String command, String more, String... options) {
         Transcript transcript = Transcript.ofFiles();
         Path file = SmallScenario.write(folder, "lucky.yaml", SCENARIO + more);
-        int exit = Omerta.run(
-                transcript.terminal(),
-                command,
-                file.toString(),
-                "--out",
-                folder.resolve("out").toString());
+        List<String> arguments = new ArrayList<>(
+                List.of(command, file.toString(), "--out", folder.resolve("out").toString()));
+        arguments.addAll(List.of(options));
+        int exit = Omerta.run(transcript.terminal(), arguments.toArray(String[]::new));
         assertEquals(0, exit, transcript.err());
         return transcript.out().lines().toList();
     }
@@ -63,6 +62,39 @@ class SeldomObservedTest {
     }
 
     @Test
+    void aSearchDoesNotTakeTheLuckyOnesForTheQuickest() throws IOException {
+        String search =
+                """
+                agents:
+                  search:
+                    method: evolution
+                    runs: 4
+                    vary: [{key: workload.fanout, values: [2, 8]}]
+                    objectives: [{minimize: gossip.t90}]
+                """;
+        String told = String.join("\n", printed("search", search));
+        assertTrue(told.contains("in 1 of the search's 2 runs, gossip.t90 left out over 5 % of its cases"), told);
+        List<String> tries = Files.readAllLines(folder.resolve("out/latest/tries.csv"));
+        assertTrue(tries.get(1).startsWith("0,1,held,,false,,"), tries.toString());
+        assertTrue(tries.get(2).startsWith("1,1,held,,true,"), tries.toString());
+    }
+
+    @Test
+    void aDesignWarns() {
+        String design =
+                """
+                sweep:
+                  method: morris
+                  trajectories: 2
+                  factors: [{key: workload.fanout, from: 2, to: 5}]
+                  metrics: [gossip.t90]
+                """;
+        String told =
+                String.join("\n", printed("sweep", design, "--set", "workload.messages=20", "--replications", "2"));
+        assertTrue(told.contains("gossip.t90 leaves out over 5 % of its cases"), told);
+    }
+
+    @Test
     void soDoVariants() {
         String row = line(printed("run", SmallScenario.VARIANTS.replace("fanout: 1", "fanout: 2")), "gossip.t90");
         assertTrue(row.contains(SELDOM) && !row.endsWith(")"), row);
@@ -73,6 +105,6 @@ class SeldomObservedTest {
         List<String> lines =
                 printed("sweep", "sweep: {axes: [{key: workload.fanout, values: [2, 8]}], metrics: [gossip.t90]}\n");
         assertTrue(line(lines, "2 ").endsWith(SELDOM), lines.toString());
-        assertTrue(page().contains("At 1 of 2 points it is of those alone that observed it"));
+        assertTrue(page().contains("At 1 of 2 points it leaves out replications or unfinished cases"));
     }
 }

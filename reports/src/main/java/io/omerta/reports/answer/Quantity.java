@@ -25,15 +25,16 @@ public record Quantity(String name, String label, String unit, List<Value> value
      * @param variant "" in a run without variants
      * @param estimate over the replications that observed it
      * @param replications all of them
+     * @param unfinished share of the cases that it leaves out
      */
-    public record Value(String variant, Estimate estimate, long replications) {
+    public record Value(String variant, Estimate estimate, long replications, double unfinished) {
         public boolean isObserved() {
             return !Double.isNaN(estimate.value());
         }
 
-        /** See {@link NumberText#among(long, long)}. */
+        /** See {@link NumberText#among(long, long, double)}. */
         public String among() {
-            return NumberText.among(estimate.count(), replications);
+            return NumberText.among(estimate.count(), replications, unfinished);
         }
     }
 
@@ -45,7 +46,7 @@ public record Quantity(String name, String label, String unit, List<Value> value
             int prefix = variant.isEmpty() ? 0 : variant.length() + 1;
             int suffix = variant.isEmpty() ? 0 : variant.length() + 3;
             Value value = new Value(
-                    variant, metric.estimate(), metric.perReplication().size());
+                    variant, metric.estimate(), metric.perReplication().size(), metric.meanUnfinished());
             quantities.merge(
                     metric.name().substring(prefix),
                     new Quantity(

@@ -20,6 +20,7 @@ public final class ResultFile {
 
     private static final String HIGHLIGHTS = "highlights";
     private static final String ANSWER = "answer";
+    private static final String UNFINISHED = "unfinished";
 
     private ResultFile() {}
 
@@ -39,11 +40,16 @@ public final class ResultFile {
         return FORMAT.read(file, ResultFile::complete).result();
     }
 
-    /** Results had no highlights at first, and then highlights without an answer. */
+    /** Earlier results lack highlights or their answer, and what metrics leave out. */
     private static void complete(JsonNode file) {
         if (!(file.get("result") instanceof ObjectNode result)) {
             return;
         }
+        result.path("metrics").forEach(metric -> {
+            if (metric instanceof ObjectNode fields && !fields.has(UNFINISHED)) {
+                fields.putArray(UNFINISHED);
+            }
+        });
         if (!result.has(HIGHLIGHTS)) {
             result.set(HIGHLIGHTS, JsonFormat.strictMapper().valueToTree(Highlights.NONE));
         } else if (result.get(HIGHLIGHTS) instanceof ObjectNode highlights && !highlights.has(ANSWER)) {

@@ -41,7 +41,8 @@ public final class SummaryJson {
             @Nullable Double high,
             double level,
             String method,
-            long count) {}
+            long count,
+            double unfinished) {}
 
     public static String text(RunResult result) {
         RunResult.Manifest manifest = result.manifest();
@@ -73,7 +74,8 @@ public final class SummaryJson {
                 finite(estimate.high()),
                 estimate.level(),
                 estimate.method(),
-                estimate.count());
+                estimate.count(),
+                metric.meanUnfinished());
     }
 
     private static @Nullable Double finite(double value) {

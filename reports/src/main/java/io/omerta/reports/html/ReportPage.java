@@ -246,7 +246,8 @@ public final class ReportPage {
             "Each property held, was violated, or is inconclusive when too little was observed to say. "
                     + "Estimates are over replications; a ± b is the estimate with the half width of its interval, "
                     + "and a [b, c] gives both limits where they are not symmetric. "
-                    + "One with (in 2 of 20) is of those replications alone that observed it. "
+                    + "One with (in 2 of 20) is of those replications alone that observed it; "
+                    + "a time with (30 % unfinished) leaves out so many cases, which did not get there. "
                     + "The same commit, scenario and seed give the same trace hash.";
 
     private void contents() {

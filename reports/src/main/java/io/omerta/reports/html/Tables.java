@@ -7,10 +7,10 @@ import java.util.stream.IntStream;
 
 /** The tables of a run, as they were recorded. */
 final class Tables {
-    /** A number, perhaps with sign, grouping, interval, power of ten, per cent or how often it was observed; or the sign for no observation. */
+    /** A number, perhaps with sign, grouping, interval, power of ten, per cent or what it leaves out; or the sign for no observation. */
     private static final Pattern NUMERIC =
             Pattern.compile("[-−+±<>≤≥≈~]?\\s?(\\d[\\d,. ]*|[∞–—])([eE][-+]?\\d+)?([\\d\\s,.±%×⁻⁰¹²³⁴⁵⁶⁷⁸⁹\\[\\]()−-]*)"
-                    + "(in [\\d,]+ of [\\d,]+\\))?");
+                    + "(in [\\d,]+ of [\\d,]+\\)|[^()]*unfinished\\))?");
 
     private static final Pattern REPORT = Pattern.compile("(\\.\\./)+[A-Za-z0-9._/-]+/index\\.html");
 

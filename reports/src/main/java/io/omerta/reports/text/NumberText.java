@@ -5,6 +5,7 @@ import io.omerta.sim.record.Metric;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.StringJoiner;
 
 /**
  * Numbers as people read them: grouped by thousands, with a true minus sign, as a power of ten where plain digits would
@@ -27,6 +28,9 @@ public final class NumberText {
 
     private static final double SYMMETRY_TOLERANCE = 0.02;
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
+
+    /** What a sum of shares may be off by, in per cent. */
+    private static final double PERCENT_ERROR = 1e-9;
 
     private NumberText() {}
 
@@ -145,24 +149,37 @@ public final class NumberText {
         return (symmetric ? "(" + text + ")" : text) + "×" + powerOfTen(shift);
     }
 
-    /** A mean over replications, which says so if some of them observed nothing. */
+    /** A mean over replications, which says so if it leaves some of them out, or many of their cases. */
     public static String mean(Metric metric) {
         return estimate(metric.estimate()) + among(metric);
     }
 
-    /** {@link #among(long, long)} for the mean of a metric. */
+    /** {@link #among(long, long, double)} for the mean of a metric. */
     public static String among(Metric metric) {
-        return among(metric.estimate().count(), metric.perReplication().size());
+        return among(metric.estimate().count(), metric.perReplication().size(), metric.meanUnfinished());
     }
 
     /**
-     * What follows a mean that is of some replications alone, such as " (in 2 of 20)"; "" if it is of all or none. Those that observe
-     * something, the end of a wait for one, are seldom like the others.
+     * What follows a mean that is of some replications or cases alone, such as " (in 2 of 20; 90 % unfinished)"; "" if it is of all
+     * or none. Those that observe something, the end of a wait for one, are seldom like the others.
+     *
+     * @param unfinished share of all cases
      */
-    public static String among(long observed, long replications) {
-        return observed == 0 || observed >= replications
-                ? ""
-                : " (in " + count(observed) + " of " + count(replications) + ")";
+    public static String among(long observed, long replications, double unfinished) {
+        StringJoiner gaps = new StringJoiner("; ", " (", ")").setEmptyValue("");
+        if (observed < replications) {
+            gaps.add("in " + count(observed) + " of " + count(replications));
+        }
+        if (unfinished > Metric.HARMLESS_UNFINISHED) {
+            gaps.add(percentUp(unfinished) + " unfinished");
+        }
+        return observed == 0 ? "" : gaps.toString();
+    }
+
+    /** A share below 1 in whole per cent, rounded up so that it is above a limit that it exceeds, but never to 100. */
+    public static String percentUp(double share) {
+        double percent = Math.ceil(100 * share - PERCENT_ERROR);
+        return (percent < 100 ? fixed(percent, 0) : "over 99") + " %";
     }
 
     private static String limits(String low, String high) {

@@ -60,7 +60,7 @@ final class RandomResults {
                 text(),
                 list(() -> new Verdict(
                         text(), text(), text(), Outcome.values()[random.nextInt(3)], text(), text(), text())),
-                list(() -> new Metric(text(), text(), text(), list(this::number), estimate())),
+                list(this::metric),
                 list(this::table),
                 list(this::chart),
                 list(this::text),
@@ -88,6 +88,14 @@ final class RandomResults {
 
     private Estimate estimate() {
         return new Estimate(number(), number(), number(), number(), text(), random.nextLong());
+    }
+
+    private Metric metric() {
+        List<Double> values = list(this::number);
+        List<Double> unfinished = random.nextBoolean()
+                ? List.of()
+                : values.stream().map(any -> random.nextDouble()).toList();
+        return new Metric(text(), text(), text(), values, estimate(), unfinished);
     }
 
     private Table table() {

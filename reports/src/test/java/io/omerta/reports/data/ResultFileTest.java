@@ -57,6 +57,13 @@ final class ResultFileTest {
     }
 
     @Test
+    void metricsThatSayNothingOfUnfinishedCasesLeaveNoneOut() throws IOException {
+        String without = sample().replaceAll(",\\s*\"unfinished\": \\[\\s*]", "");
+        assertFalse(without.contains("unfinished"));
+        DeepEquality.assertDeepEquals(SampleRun.result(), read(without));
+    }
+
+    @Test
     void linesEndWithALineFeedOnly() {
         assertFalse(sample().contains("\r"));
         assertTrue(sample().endsWith("}\n"));

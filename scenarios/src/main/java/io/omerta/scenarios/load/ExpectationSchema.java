@@ -10,6 +10,7 @@ import io.omerta.scenarios.model.Expectation.Share;
 import io.omerta.scenarios.model.Expectation.Target;
 import io.omerta.scenarios.model.Expectation.Tolerance;
 import io.omerta.scenarios.model.Expectation.Value;
+import io.omerta.sim.record.Metric;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.EitherSchema.Form;
@@ -125,9 +126,27 @@ final class ExpectationSchema {
             "no upper limit",
             "With \"over: rate\": the largest share of replications of which it may be true.");
 
+    private static final Key<Double> UNFINISHED_AT_MOST = Key.optional(
+            "unfinished_at_most",
+            ProbabilitySchema.share(),
+            String.valueOf(Metric.HARMLESS_UNFINISHED),
+            "Of a time until something: the share of its cases that may be left out because they did not get there. With"
+                    + " more, a verdict that they could change is inconclusive.");
+
     private static final SchemaNode<Expectation> ONE = ObjectSchema.of(
                     "an expectation",
-                    List.of(ID, METRIC, VARIANT, OVER, AT_LEAST, AT_MOST, IN_AT_LEAST, IN_AT_MOST, EQUALS, TOLERANCE),
+                    List.of(
+                            ID,
+                            METRIC,
+                            VARIANT,
+                            OVER,
+                            AT_LEAST,
+                            AT_MOST,
+                            IN_AT_LEAST,
+                            IN_AT_MOST,
+                            EQUALS,
+                            TOLERANCE,
+                            UNFINISHED_AT_MOST),
                     fields -> bind(fields, METRIC))
             .checking(fields -> check(fields, METRIC));
 
@@ -152,14 +171,24 @@ final class ExpectationSchema {
                             IN_AT_LEAST,
                             IN_AT_MOST,
                             EQUALS,
-                            TOLERANCE),
+                            TOLERANCE,
+                            UNFINISHED_AT_MOST),
                     fields -> fields.isGiven(PROPERTY)
                             ? new Attack.Property(fields.get(PROPERTY))
                             : new Attack.Measured(bind(fields, CLAIMED_METRIC)))
             .withAlternatives(List.of(
                     new Alternative(
                             List.of(CLAIMED_METRIC),
-                            List.of(ID, OVER, AT_LEAST, AT_MOST, IN_AT_LEAST, IN_AT_MOST, EQUALS, TOLERANCE)),
+                            List.of(
+                                    ID,
+                                    OVER,
+                                    AT_LEAST,
+                                    AT_MOST,
+                                    IN_AT_LEAST,
+                                    IN_AT_MOST,
+                                    EQUALS,
+                                    TOLERANCE,
+                                    UNFINISHED_AT_MOST)),
                     new Alternative(List.of(PROPERTY), List.of())))
             .checking(fields -> {
                 if (!fields.isGiven(PROPERTY)) {
@@ -280,7 +309,8 @@ final class ExpectationSchema {
                 atMost,
                 fields.isGiven(EQUALS) ? target(fields.get(EQUALS), fields.get(TOLERANCE), values) : null,
                 fields.find(OVER) == Over.RATE ? new Share(fields.find(IN_AT_LEAST), fields.find(IN_AT_MOST)) : null,
-                levels.unit());
+                levels.unit(),
+                Objects.requireNonNullElse(fields.find(UNFINISHED_AT_MOST), Metric.HARMLESS_UNFINISHED));
     }
 
     private static Target target(Equal equal, Margin margin, Iterator<Double> values) {

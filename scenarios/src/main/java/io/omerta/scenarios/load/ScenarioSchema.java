@@ -359,7 +359,7 @@ final class ScenarioSchema {
         AgentsSpec agents = fields.find(AGENTS);
         boolean agentsAct = fields.isGiven(AGENTS) && (agents == null || !agents.isEmpty());
         if (!(workload instanceof SessionsSpec sessions)) {
-            if (agentsAct) {
+            if (agentsAct && agents != null) { // what could not be read may be a search, which every workload can have
                 fields.problem(
                         AGENTS,
                         "agents own nodes that run sessions, and the workload is \"" + workload.type() + "\"",

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.model;
 
+import io.omerta.sim.record.Metric;
 import io.omerta.sim.schema.Quantities;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param target what the metric should equal, or null
  * @param unit in which bounds, target and absolute tolerance are given; empty for that of the metric
  * @param share in what share of the replications all that holds; given with {@link Over#RATE} and nothing else
+ * @param unfinishedAtMost share of its cases that the metric may leave out, and still be taken as it is
  */
 public record Expectation(
         String id,
@@ -29,7 +31,21 @@ public record Expectation(
         @Nullable Double atMost,
         @Nullable Target target,
         @Nullable Share share,
-        String unit) {
+        String unit,
+        double unfinishedAtMost) {
+    /** A statement that allows the usual share of unfinished cases. */
+    public Expectation(
+            String id,
+            String metric,
+            @Nullable String variant,
+            Over over,
+            @Nullable Double atLeast,
+            @Nullable Double atMost,
+            @Nullable Target target,
+            @Nullable Share share,
+            String unit) {
+        this(id, metric, variant, over, atLeast, atMost, target, share, unit, Metric.HARMLESS_UNFINISHED);
+    }
     /** A statement in the unit of its metric. */
     public Expectation(
             String id,
@@ -84,7 +100,9 @@ public record Expectation(
                 times(atLeast, factor),
                 times(atMost, factor),
                 scaled(target, factor),
-                share);
+                share,
+                "",
+                unfinishedAtMost);
     }
 
     private static @Nullable Double times(@Nullable Double value, double factor) {

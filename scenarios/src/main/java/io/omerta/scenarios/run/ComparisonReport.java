@@ -180,11 +180,7 @@ public final class ComparisonReport {
         String whole = ofVariant ? run + ": " + variant : run;
         String label =
                 ofVariant ? metric.label().substring(0, metric.label().length() - suffix.length()) : metric.label();
-        return new Metric(
-                whole + "/" + metric.name().substring(ofVariant ? slash + 1 : 0),
-                label + " (" + whole + ")",
-                metric.unit(),
-                metric.perReplication(),
-                metric.estimate());
+        return metric.called(
+                whole + "/" + metric.name().substring(ofVariant ? slash + 1 : 0), label + " (" + whole + ")");
     }
 }

@@ -18,14 +18,7 @@ record EvidenceBadge(List<Evidence> evidence) {
     }
 
     Metric on(Metric metric) {
-        return evidence.isEmpty()
-                ? metric
-                : new Metric(
-                        metric.name(),
-                        metric.label() + words(),
-                        metric.unit(),
-                        metric.perReplication(),
-                        metric.estimate());
+        return evidence.isEmpty() ? metric : metric.called(metric.name(), metric.label() + words());
     }
 
     Chart on(Chart chart) {

@@ -56,7 +56,9 @@ final class ExpectationVerdict {
                     some.stream().mapToObj(metric.perReplication()::get).toList();
             Estimate estimate = ReplicationSummary.estimate(
                     values.stream().mapToDouble(Double::doubleValue).toArray(), level);
-            narrowed.put(name, new Metric(metric.name(), metric.label(), metric.unit(), values, estimate));
+            List<Double> unfinished =
+                    some.stream().mapToObj(metric::unfinishedIn).toList();
+            narrowed.put(name, new Metric(metric.name(), metric.label(), metric.unit(), values, estimate, unfinished));
         });
         return new ExpectationVerdict(
                 narrowed, some.stream().mapToObj(replications::get).toList(), replay, level);
@@ -257,23 +259,44 @@ final class ExpectationVerdict {
         int all = replications.size();
         int missing = expected.missing(expectation);
         // What was not observed may have been anything: it can speak against a statement about all, and never for it.
-        Outcome certain = outcome == Outcome.HELD && missing > 0 && expectation.over() != Expectation.Over.ANY
-                ? Outcome.INCONCLUSIVE
-                : outcome;
+        boolean isUnseen = outcome == Outcome.HELD && missing > 0 && expectation.over() != Expectation.Over.ANY;
+        boolean ofEach = isOfReplications(expectation.over());
+        boolean isOpen = !ofEach && expected.isOpen(expectation);
+        Outcome certain = isUnseen || isOpen ? Outcome.INCONCLUSIVE : outcome;
+        int open = ofEach ? expected.open(expectation) : 0;
+        int unobserved = missing - open;
         boolean named = outcome == Outcome.VIOLATED && replication >= 0;
         return new Verdict(
                 expectation.id(),
                 kind,
                 statement,
                 certain,
-                missing == 0 || missing == all
-                        ? measured
-                        : measured + "; observed in " + (all - missing) + " of " + all + " replications",
+                measured
+                        + (unobserved == 0 || unobserved == all
+                                ? ""
+                                : "; observed in " + (all - unobserved) + " of " + all + " replications")
+                        + unfinished(expectation, isOpen, open),
                 named
                         ? "replication " + replications.get(replication).index() + ", seed "
                                 + replications.get(replication).seed()
                         : "",
                 named ? replay.apply(replications.get(replication).seed()) : "");
+    }
+
+    /**
+     * @param isOpen whether unfinished cases keep the verdict on the mean open
+     * @param open replications that say nothing because of theirs
+     */
+    private String unfinished(Expectation expectation, boolean isOpen, int open) {
+        Metric metric = expected.metric(expectation.metric(), expectation);
+        double allowed = expectation.unfinishedAtMost();
+        String limit = ", where unfinished_at_most allows " + NumberText.percentWritten(allowed);
+        if (open > 0) {
+            return "; too many cases are unfinished in " + MeasuredText.replications(open) + limit;
+        }
+        return isOpen
+                ? MeasuredText.unfinished(metric, allowed) + limit
+                : MeasuredText.unfinished(metric, Metric.HARMLESS_UNFINISHED);
     }
 
     private static String words(Expectation expectation) {

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What the values of an expectation's metric have to lie in, and which replications do so. */
@@ -77,7 +78,8 @@ final class ExpectedRanges {
                         scaled.apply(mean.high()),
                         mean.level(),
                         mean.method(),
-                        mean.count()));
+                        mean.count()),
+                metric.unfinished());
     }
 
     /** Those of the mean. */
@@ -169,7 +171,7 @@ final class ExpectedRanges {
                 times, times + replications(expectation, !holding).cardinality());
     }
 
-    /** Replications that did not observe the metric, or what it is compared with: they speak for nothing. */
+    /** Replications that did not observe the metric or what it is compared with, or too few of its cases: they speak for nothing. */
     int missing(Expectation expectation) {
         Metric metric = metric(expectation.metric(), expectation);
         int missing = 0;
@@ -186,6 +188,35 @@ final class ExpectedRanges {
 
     private boolean isCompared(Expectation expectation, Metric metric, int replication) {
         return !Double.isNaN(metric.perReplication().get(replication))
-                && of(expectation, metric, replication).stream().allMatch(ExpectedRange::isKnown);
+                && of(expectation, metric, replication).stream().allMatch(ExpectedRange::isKnown)
+                && !(ExpectationVerdict.isOfReplications(expectation.over())
+                        && isOpen(expectation, metric, replication));
+    }
+
+    /** Whether the cases that the mean leaves out could change what is said of it. */
+    boolean isOpen(Expectation expectation) {
+        return isOpen(expectation, metric(expectation.metric(), expectation), MEAN);
+    }
+
+    /** The replications of which that is so. */
+    int open(Expectation expectation) {
+        Metric metric = metric(expectation.metric(), expectation);
+        return (int) IntStream.range(0, metric.perReplication().size())
+                .filter(replication -> isOpen(expectation, metric, replication))
+                .count();
+    }
+
+    /** Unfinished cases would raise a value: what is too high stays so, and so does what only has to be high enough. */
+    private boolean isOpen(Expectation expectation, Metric metric, int replication) {
+        double unfinished = replication == MEAN ? metric.meanUnfinished() : metric.unfinishedIn(replication);
+        double value = replication == MEAN
+                ? metric.estimate().value()
+                : metric.perReplication().get(replication);
+        if (unfinished <= expectation.unfinishedAtMost() || Double.isNaN(value)) {
+            return false;
+        }
+        List<ExpectedRange> ranges = of(expectation, metric, replication);
+        return ranges.stream().noneMatch(range -> value > range.high())
+                && !ranges.stream().allMatch(range -> range.holds(value) && range.holds(Double.POSITIVE_INFINITY));
     }
 }

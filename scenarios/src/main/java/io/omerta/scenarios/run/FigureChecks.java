@@ -72,7 +72,8 @@ public final class FigureChecks {
                         + (found == Classification.CONTRADICTED ? MeasuredText.ifAllEqual(metric.estimate()) : "")
                         + (values.length == all || values.length == 0
                                 ? ""
-                                : "; observed in " + values.length + " of " + all + " replications"),
+                                : "; observed in " + values.length + " of " + all + " replications")
+                        + MeasuredText.unfinished(metric, Metric.HARMLESS_UNFINISHED),
                 "",
                 "");
     }

@@ -323,12 +323,7 @@ final class OutcomeAssembly {
     private static Metric named(String variant, Metric metric) {
         return variant.isEmpty()
                 ? metric
-                : new Metric(
-                        variant + "/" + metric.name(),
-                        metric.label() + " (" + variant + ")",
-                        metric.unit(),
-                        metric.perReplication(),
-                        metric.estimate());
+                : metric.called(variant + "/" + metric.name(), metric.label() + " (" + variant + ")");
     }
 
     private static Verdict named(String variant, Verdict verdict) {

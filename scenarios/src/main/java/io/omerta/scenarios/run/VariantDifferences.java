@@ -16,8 +16,12 @@ import java.util.Map;
 final class VariantDifferences {
     static final String TABLE = "differences";
 
-    /** @param replications of the variant that has more, observed or not */
-    private record Row(Metric metric, String variant, PairedComparison comparison, int replications) {}
+    /**
+     * @param replications of the variant that has more, observed or not
+     * @param unfinished of the variant that leaves more cases out
+     */
+    private record Row(
+            Metric metric, String variant, PairedComparison comparison, int replications, double unfinished) {}
 
     private VariantDifferences() {}
 
@@ -44,7 +48,8 @@ final class VariantDifferences {
                     int most = Math.max(
                             metric.perReplication().size(),
                             reference.perReplication().size());
-                    rows.add(new Row(metric, variant, compared(metric, reference, level), most));
+                    double unfinished = Math.max(metric.meanUnfinished(), reference.meanUnfinished());
+                    rows.add(new Row(metric, variant, compared(metric, reference, level), most, unfinished));
                 }
             });
         }
@@ -55,7 +60,9 @@ final class VariantDifferences {
     static Metric difference(Metric metric, Metric less, double level) {
         int pairs = pairs(metric, less);
         List<Double> differences = new ArrayList<>();
+        List<Double> unfinished = new ArrayList<>();
         for (int i = 0; i < pairs; i++) {
+            unfinished.add(Math.max(metric.unfinishedIn(i), less.unfinishedIn(i)));
             differences.add(
                     metric.perReplication().get(i) - less.perReplication().get(i));
         }
@@ -64,7 +71,8 @@ final class VariantDifferences {
                 metric.label(),
                 metric.unit(),
                 differences,
-                compared(metric, less, level).difference());
+                compared(metric, less, level).difference(),
+                unfinished);
     }
 
     private static PairedComparison compared(Metric metric, Metric reference, double level) {
@@ -117,7 +125,8 @@ final class VariantDifferences {
     /** A mean of those replications alone that both variants had, and in which both observed something, says so. */
     private static String difference(Row row) {
         Estimate difference = row.comparison().difference();
-        return NumberText.estimate(difference) + NumberText.among(difference.count(), row.replications());
+        return NumberText.estimate(difference)
+                + NumberText.among(difference.count(), row.replications(), row.unfinished());
     }
 
     private static String probability(double p) {

@@ -56,11 +56,14 @@ public record AttackRecord(int schemaVersion, String commit, List<AttackResult> 
         }
     }
 
-    /** Earlier records do not say how often a measure was observed. */
+    /** Earlier records do not say how often a measure was observed, or what it leaves out. */
     private static void complete(JsonNode record) {
         record.path("attacks").forEach(attack -> attack.path("measures").forEach(measure -> {
             if (measure instanceof ObjectNode fields && !fields.has("observed") && !fields.has("replications")) {
                 fields.put("observed", 0).put("replications", 0);
+            }
+            if (measure instanceof ObjectNode fields && !fields.has("unfinished")) {
+                fields.put("unfinished", 0.0);
             }
         }));
     }

@@ -100,6 +100,7 @@ public record AttackResult(
      * @param quantiles over replications: least, quartiles and most
      * @param observed replications that have a value of it
      * @param replications all of them; 0 if that was not recorded
+     * @param unfinished share of the cases that it leaves out
      */
     public record Measure(
             String name,
@@ -111,7 +112,8 @@ public record AttackResult(
             double high,
             List<Double> quantiles,
             long observed,
-            long replications) {
+            long replications,
+            double unfinished) {
         /** What the attacker gains. */
         public static final String RETURN = "return";
 
@@ -143,10 +145,11 @@ public record AttackResult(
                     metric.estimate().high(),
                     quantiles,
                     metric.estimate().count(),
-                    metric.perReplication().size());
+                    metric.perReplication().size(),
+                    metric.meanUnfinished());
         }
 
-        /** With its interval and unit, and how often it was observed if not always. */
+        /** With its interval and unit, and what it leaves out. */
         String text() {
             return NumberText.estimate(new Estimate(value, low, high, Double.NaN, "", observed))
                     + (unit.isEmpty() ? "" : " " + unit)
@@ -154,7 +157,7 @@ public record AttackResult(
         }
 
         String among() {
-            return NumberText.among(observed, replications);
+            return NumberText.among(observed, replications, unfinished);
         }
 
         Occurrences occurrences() {

@@ -11,6 +11,7 @@ import io.omerta.scenarios.run.Warnings;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
+import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
@@ -89,6 +90,7 @@ final class SensitivityReport {
         }
         if (complete) {
             sweep.metrics().forEach(metric -> notes.addAll(gaps(metric)));
+            sweep.metrics().forEach(metric -> notes.addAll(unfinished(metric)));
             notes.addAll(DesignChance.warnings(sweep.metrics(), runs, scenario.replications()));
         }
         return notes;
@@ -106,6 +108,21 @@ final class SensitivityReport {
                                         ? "the effects are those between the other points alone"
                                         : "it has no indices")
                                 + "; choose ranges in which every replication observes it"));
+    }
+
+    /** A warning if a time leaves out many cases: a factor that keeps them from ending may seem to shorten it. */
+    private List<String> unfinished(String metric) {
+        long partial = runs.stream()
+                .map(run -> run.observations().get(metric))
+                .filter(seen ->
+                        seen != null && !Double.isNaN(seen.value()) && seen.unfinished() > Metric.HARMLESS_UNFINISHED)
+                .count();
+        return partial == 0
+                ? List.of()
+                : List.of(Warnings.note(
+                        metric + " leaves out over " + NumberText.percentWritten(Metric.HARMLESS_UNFINISHED)
+                                + " of its cases, which did not get there, in " + partial + " of " + runs.size()
+                                + " runs; the effects are those on the cases that did"));
     }
 
     /** A check that failed anywhere, with the first place where it did. */

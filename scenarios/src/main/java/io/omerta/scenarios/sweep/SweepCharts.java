@@ -141,7 +141,7 @@ final class SweepCharts {
                 values);
     }
 
-    /** What a caption says if some means are not of all replications. */
+    /** What a caption says if some means are not of all replications or cases. */
     private String gaps(Metric shown) {
         long partial = points.stream()
                 .map(point -> point.get(shown.name()))
@@ -150,7 +150,7 @@ final class SweepCharts {
         return partial == 0
                 ? ""
                 : " At " + partial + " of " + points.size()
-                        + " points it is of those alone that observed it; the table says how many.";
+                        + " points it leaves out replications or unfinished cases; the table says how many.";
     }
 
     private Estimate estimate(int point, String name) {

@@ -86,7 +86,7 @@ class BaselineComparisonTest {
     }
 
     private static Measure found(int times) {
-        return new Measure(Measure.DETECTION, "defended", "detection", "s", 5, 4, 6, List.of(), times, 100);
+        return new Measure(Measure.DETECTION, "defended", "detection", "s", 5, 4, 6, List.of(), times, 100, 0);
     }
 
     private static BaselineComparison compare(AttackResult before, AttackResult now) {
@@ -107,7 +107,7 @@ class BaselineComparisonTest {
     }
 
     private static Measure days(double value) {
-        return new Measure(Measure.BREAK_EVEN, "defended", "break-even", "d", value, value, value, List.of(), 0, 0);
+        return new Measure(Measure.BREAK_EVEN, "defended", "break-even", "d", value, value, value, List.of(), 0, 0, 0);
     }
 
     private static Measure gain(double value, double halfWidth) {
@@ -120,6 +120,7 @@ class BaselineComparisonTest {
                 value - halfWidth,
                 value + halfWidth,
                 List.of(),
+                0,
                 0,
                 0);
     }

@@ -56,7 +56,11 @@ final class Line {
     List<Observation> observations(String name) {
         return List.of(
                 new Observation(
-                        name + ".wait", "mean wait for " + name, "s", waits.count() == 0 ? Double.NaN : waits.mean()),
+                                name + ".wait",
+                                "mean wait for " + name,
+                                "s",
+                                waits.count() == 0 ? Double.NaN : waits.mean())
+                        .ofFinished(waits.count(), waits.count() + waiting.size()),
                 new Observation(name + ".line", "mean number who wait for " + name, "", length.mean(model.now())));
     }
 }

@@ -24,6 +24,7 @@ public final class Steps implements Block {
     private final String name;
     private final List<Step> steps = new ArrayList<>();
     private Tally times = new Tally();
+    private long underWay;
 
     /** How many streams of arrivals lead here. */
     int arrivals;
@@ -120,11 +121,13 @@ public final class Steps implements Block {
 
     /** Takes steps until one has to wait, or until the last. */
     void walk(Visitor visitor) {
+        underWay += visitor.next == 0 ? 1 : 0; // who has waited is past the first step
         while (visitor.next < steps.size()) {
             if (!steps.get(visitor.next++).take(visitor)) {
                 return;
             }
         }
+        underWay--;
         times.add((model.now() - visitor.bornNanos()) / 1e9);
     }
 
@@ -143,9 +146,10 @@ public final class Steps implements Block {
         return List.of(
                 new Observation(name + ".done", "visits of " + name + " that have ended", "", times.count()),
                 new Observation(
-                        name + ".time",
-                        "mean time of " + name + " from the first step to the last",
-                        "s",
-                        times.count() == 0 ? Double.NaN : times.mean()));
+                                name + ".time",
+                                "mean time of " + name + " from the first step to the last",
+                                "s",
+                                times.count() == 0 ? Double.NaN : times.mean())
+                        .ofFinished(times.count(), times.count() + underWay));
     }
 }

@@ -50,11 +50,13 @@ public final class ReplicationSummary {
     private static final class Row {
         private final Observation first;
         private final double[] values;
+        private final double[] unfinished;
         private int lastReplication = -1;
 
         Row(Observation first, int replications) {
             this.first = first;
             this.values = new double[replications];
+            this.unfinished = new double[replications];
             Arrays.fill(values, Double.NaN);
         }
 
@@ -69,6 +71,7 @@ public final class ReplicationSummary {
                         + " twice; summarise it within the replication first");
             }
             values[replication] = observation.value();
+            unfinished[replication] = observation.unfinished();
             lastReplication = replication;
         }
 
@@ -78,7 +81,8 @@ public final class ReplicationSummary {
                     first.label(),
                     first.unit(),
                     Arrays.stream(values).boxed().toList(),
-                    estimate(values, level));
+                    estimate(values, level),
+                    Arrays.stream(unfinished).boxed().toList());
         }
     }
 }

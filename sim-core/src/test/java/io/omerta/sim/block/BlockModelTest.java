@@ -12,10 +12,13 @@ import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.random.law.Constant;
 import io.omerta.sim.random.law.Exponential;
 import io.omerta.sim.record.Metric;
+import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Study;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +59,26 @@ class BlockModelTest {
         String message = assertThrows(SimulationFailure.class, () -> kernel.runUntil(SECOND))
                 .getMessage();
         assertTrue(message.contains("over a million customers arrive without any time passing"), message);
+    }
+
+    @Test
+    void aLineThatGrowsSaysHowManyItsWaitLeavesOut() {
+        PrimitiveKernel kernel = new PrimitiveKernel(QueueKind.HEAP);
+        BlockModel model = new BlockModel(kernel, new RandomStreams(1));
+        Resource desk = model.resource("desk", 1);
+        Steps customers = model.steps("customers")
+                .take(desk)
+                .delay(stream -> 4.0 * SECOND)
+                .giveBack(desk);
+        model.arrivals(stream -> 1.0 * SECOND, customers);
+        model.start();
+        kernel.runUntil(4000 * SECOND);
+
+        Map<String, Double> unfinished =
+                model.observations().stream().collect(Collectors.toMap(Observation::name, Observation::unfinished));
+        assertEquals(0.75, unfinished.get("desk.wait"), 0.001);
+        assertEquals(0.75, unfinished.get("customers.time"), 0.001);
+        assertEquals(0, unfinished.get("desk.busy"));
     }
 
     /** Erlang C: the mean wait in a line for c servers, in service times. */

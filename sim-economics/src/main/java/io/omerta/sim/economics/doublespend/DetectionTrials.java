@@ -73,7 +73,11 @@ final class DetectionTrials implements Rounds.Work {
                     "%",
                     100 * probability(c)));
             seen.add(new Observation(
-                    "detection.time." + at, "time until noticed at connectivity " + at, "s", overDetected(seconds, c)));
+                            "detection.time." + at,
+                            "time until noticed at connectivity " + at,
+                            "s",
+                            overDetected(seconds, c))
+                    .ofFinished(detected[c], trials));
             seen.add(new Observation(
                     "detection.half." + at,
                     "time until half of those who notice have, connectivity " + at,

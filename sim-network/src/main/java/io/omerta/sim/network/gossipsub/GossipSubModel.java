@@ -299,11 +299,12 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
         Tally coverage = new Tally();
         messages.subList(0, aged)
                 .forEach(message -> coverage.add((double) message.holders.cardinality() / network.nodes()));
+        Audience.Holding holding =
+                (message, node) -> messages.get(message).holders.get(node);
+        long due = received + audience.missed(holding);
         return List.of(
                 new Observation("gossipsub.coverage", "nodes that have a message", "", coverage.mean()),
-                audience.coverage(
-                        "gossipsub.coverage_on",
-                        (message, node) -> messages.get(message).holders.get(node)),
+                audience.coverage("gossipsub.coverage_on", holding),
                 new Observation("gossipsub.hops", "mean hops of a message to a node", "", hops.mean()),
                 new Observation(
                         "gossipsub.duplicates",
@@ -317,15 +318,17 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
                         received == 0 ? Double.NaN : (double) repaired / received),
                 new Observation("gossipsub.mesh", "peers in a mesh at the end", "", meshes),
                 new Observation(
-                        "gossipsub.delay_p50",
-                        "median delay from publishing to receiving",
-                        "ms",
-                        delays.quantileNanos(0.5) / 1e6),
+                                "gossipsub.delay_p50",
+                                "median delay from publishing to receiving",
+                                "ms",
+                                delays.quantileNanos(0.5) / 1e6)
+                        .ofFinished(received, due),
                 new Observation(
-                        "gossipsub.delay_p99",
-                        "99th percentile of the delay from publishing to receiving",
-                        "ms",
-                        delays.quantileNanos(0.99) / 1e6));
+                                "gossipsub.delay_p99",
+                                "99th percentile of the delay from publishing to receiving",
+                                "ms",
+                                delays.quantileNanos(0.99) / 1e6)
+                        .ofFinished(received, due));
     }
 
     @Override

@@ -190,7 +190,8 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
                         "",
                         ended == 0 ? Double.NaN : HopTheory.hops(network.nodes(), spec.bucket())),
                 new Observation("kademlia.requests", "requests of a lookup", "", messages.mean()),
-                new Observation("kademlia.time", "mean time of a lookup", "s", seconds.mean()));
+                new Observation("kademlia.time", "mean time of a lookup", "s", seconds.mean())
+                        .ofFinished(found, lookups.size()));
     }
 
     @Override

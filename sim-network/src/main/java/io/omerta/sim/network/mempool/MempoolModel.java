@@ -40,7 +40,11 @@ final class MempoolModel implements ReplicationModel, NodeLifecycle {
     private long arrived;
     private long mined;
 
-    private record Transaction(long number, double fee, long atNanos, BitSet knownTo) {}
+    private record Transaction(long number, double fee, long atNanos, BitSet knownTo) {
+        int feeClass() {
+            return (int) (fee * CLASSES);
+        }
+    }
 
     MempoolModel(MempoolSpec spec, Network network, Overlay overlay, RandomStreams streams) {
         this.spec = spec;
@@ -121,7 +125,7 @@ final class MempoolModel implements ReplicationModel, NodeLifecycle {
         for (Transaction transaction : taken) {
             waiting.remove(transaction);
             mined++;
-            waits[(int) (transaction.fee() * CLASSES)].add(
+            waits[transaction.feeClass()].add(
                     (double) (network.kernel().now() - transaction.atNanos()) / spec.intervalNanos());
         }
     }
@@ -160,26 +164,27 @@ final class MempoolModel implements ReplicationModel, NodeLifecycle {
         return List.of(
                 new Observation("mempool.mined", "transactions in blocks", "", mined),
                 new Observation("mempool.waiting", "transactions that wait at the end", "", waiting.size()),
-                new Observation(
-                        "mempool.wait_highest",
-                        "mean wait of the tenth that pays most",
-                        "blocks",
-                        waits[CLASSES - 1].mean()),
+                meanWait("mempool.wait_highest", "that pays most", CLASSES - 1),
                 new Observation(
                         "mempool.wait_highest_theory",
                         "mean wait at the highest fees by Huberman et al. (2021)",
                         "blocks",
                         theory(CLASSES - 1)),
-                new Observation(
-                        "mempool.wait_median",
-                        "mean wait of the tenth above the median fee",
-                        "blocks",
-                        waits[5].mean()),
+                meanWait("mempool.wait_median", "above the median fee", 5),
                 new Observation(
                         "mempool.wait_median_theory",
                         "mean wait above the median fee by Huberman et al. (2021)",
                         "blocks",
                         theory(5)));
+    }
+
+    private Observation meanWait(String name, String which, int feeClass) {
+        Tally served = waits[feeClass];
+        long left = waiting.stream()
+                .filter(transaction -> transaction.feeClass() == feeClass)
+                .count();
+        return new Observation(name, "mean wait of the tenth " + which, "blocks", served.mean())
+                .ofFinished(served.count(), served.count() + left);
     }
 
     @Override

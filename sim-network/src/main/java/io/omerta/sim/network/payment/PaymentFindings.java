@@ -170,10 +170,11 @@ final class PaymentFindings {
                 "%",
                 judged == 0 ? Double.NaN : 100.0 * accepted / judged));
         seen.add(new Observation(
-                "payments.wait",
-                "mean time until a lock was served",
-                "s",
-                sold == 0 ? Double.NaN : (double) waited / sold));
+                        "payments.wait",
+                        "mean time until a lock was served",
+                        "s",
+                        sold == 0 ? Double.NaN : (double) waited / sold)
+                .ofFinished(sold, (long) sold + refused));
         seen.add(new Observation(
                 "attack.tries",
                 "attacks that were thought through, of which the worst was carried out",

@@ -147,13 +147,14 @@ final class Marks {
         List<Observation> all = new ArrayList<>();
         all.add(new Observation("protocol.sessions", "sessions that began", "", sessions));
         all.add(new Observation("protocol.ended", "share of the sessions that ended", "", share(lengths.count())));
+        all.add(new Observation("protocol.length", "mean length of sessions that ended", "s", lengths.meanNanos() / 1e9)
+                .ofFinished(lengths.count(), sessions));
         all.add(new Observation(
-                "protocol.length", "mean length of sessions that ended", "s", lengths.meanNanos() / 1e9));
-        all.add(new Observation(
-                "protocol.length_p99",
-                "99th percentile of the length of sessions",
-                "s",
-                lengths.quantileNanos(0.99) / 1e9));
+                        "protocol.length_p99",
+                        "99th percentile of the length of sessions",
+                        "s",
+                        lengths.quantileNanos(0.99) / 1e9)
+                .ofFinished(lengths.count(), sessions));
         all.add(new Observation("protocol.messages", "messages for each session", "", share(sent)));
         all.add(new Observation("protocol.missed_calls", "calls that found their node down", "", missed));
         for (int i = 0; i < counts.size(); i++) {

@@ -63,6 +63,7 @@ final class LockTimes implements StepWatcher {
     }
 
     private Observation seconds(String name, String label, double probability) {
-        return new Observation(name, label, "s", delays.quantileNanos(probability) / NANOS_PER_SECOND);
+        return new Observation(name, label, "s", delays.quantileNanos(probability) / NANOS_PER_SECOND)
+                .ofFinished(delays.count(), asked);
     }
 }

@@ -171,14 +171,18 @@ final class MeteringMarks implements SessionListener {
                 taken += session.honestProvider ? 0 : Math.max(0, session.signedMicros - session.servedMicros);
             }
         }
+        long unserved = sessions.values().stream()
+                .filter(session -> session.askedNanos >= 0 && !session.began)
+                .count();
         List<Observation> seen = new ArrayList<>();
         seen.add(new Observation(
                 "metering.ended", "sessions in which a machine was metered, and which ended", "", ended));
         seen.add(new Observation(
-                "metering.first_second",
-                "time from a consumer's wish to the first second of service, median",
-                "s",
-                firstSeconds.quantileNanos(0.5) / NANOS_PER_SECOND));
+                        "metering.first_second",
+                        "time from a consumer's wish to the first second of service, median",
+                        "s",
+                        firstSeconds.quantileNanos(0.5) / NANOS_PER_SECOND)
+                .ofFinished(firstSeconds.count(), firstSeconds.count() + unserved));
         seen.add(new Observation("metering.pauses", "pauses of machines between honest peers", "", pauses));
         seen.add(new Observation(
                 "metering.network_pauses",

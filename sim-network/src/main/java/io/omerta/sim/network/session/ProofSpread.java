@@ -104,9 +104,12 @@ final class ProofSpread implements StepWatcher {
             }
         });
         long missing = 0;
+        long unproved = 0;
         for (Map.Entry<PeerId, Locks> entry : locks.entrySet()) {
             if (entry.getValue().micros() > creditMicros.applyAsLong(entry.getKey())) {
                 missing += honestPeers - heldNanos(entry.getKey(), honest).size();
+                unproved +=
+                        entry.getValue().servedNanos().size() > 1 && !learntNanos.containsKey(entry.getKey()) ? 1 : 0;
             }
         }
         return List.of(
@@ -122,15 +125,18 @@ final class ProofSpread implements StepWatcher {
                         "",
                         seesLocks ? missing : Double.NaN),
                 new Observation(
-                        "proofs.detection",
-                        "time from the second lock that is served to the first proof",
-                        "s",
-                        detection.mean()),
-                new Observation("proofs.spread", "time from the first proof until 99 % hold it", "s", spread.mean()),
+                                "proofs.detection",
+                                "time from the second lock that is served to the first proof",
+                                "s",
+                                detection.mean())
+                        .ofFinished(detection.count(), detection.count() + unproved),
+                new Observation("proofs.spread", "time from the first proof until 99 % hold it", "s", spread.mean())
+                        .ofFinished(spread.count(), learntNanos.size()),
                 new Observation(
-                        "proofs.rounds",
-                        "rounds of gossip from the first proof until 99 % hold it",
-                        "",
-                        spread.mean() * NANOS_PER_SECOND / roundNanos));
+                                "proofs.rounds",
+                                "rounds of gossip from the first proof until 99 % hold it",
+                                "",
+                                spread.mean() * NANOS_PER_SECOND / roundNanos)
+                        .ofFinished(spread.count(), learntNanos.size()));
     }
 }

@@ -12,6 +12,7 @@ import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Each member probes a random other in each period, at first itself, then through helpers. */
@@ -43,6 +44,10 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
     private final Tally detections = new Tally();
     private final Tally spread = new Tally();
     private long errors;
+    private long failures;
+
+    /** Members that were up and had not heard of a failure when it was over, summed over failures. */
+    private long neverTold;
 
     SwimModel(SwimSpec spec, Network network, RandomStreams streams) {
         int nodes = network.nodes();
@@ -199,6 +204,7 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
             return; // it has lost its disk while it was down
         }
         downSince[node] = network.kernel().now();
+        failures++;
         firstProbe[node] = false;
         told[node] = 0;
     }
@@ -206,6 +212,7 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
     /** Who restarts joins as a new member: others know it again at once, as if an introducer had told them. */
     @Override
     public void onRestart(int node) {
+        neverTold += unaware(node);
         downSince[node] = -1;
         firstIncarnation[node] = views[node].incarnation(node) + 1;
         for (int other = 0; other < views.length; other++) {
@@ -216,6 +223,15 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
         network.startTimer(node, period, (long) (streams[node].nextDouble() * spec.periodNanos()), 0);
     }
 
+    /** How many of those that are up do not know that a member is down. */
+    private long unaware(int member) {
+        return downSince[member] < 0
+                ? 0
+                : IntStream.range(0, views.length)
+                        .filter(node -> downSince[node] < 0 && views[node].word(member) != Word.FAILED)
+                        .count();
+    }
+
     @Override
     public boolean finished() {
         return false;
@@ -224,17 +240,28 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
     @Override
     public List<Observation> observations() {
         double others = network.nodes() - 1.0;
+        long untold = neverTold
+                + IntStream.range(0, views.length).mapToLong(this::unaware).sum();
         return List.of(
                 new Observation(
-                        "swim.first_probe", "whole periods until somebody probes a failed member", "", probes.mean()),
+                                "swim.first_probe",
+                                "whole periods until somebody probes a failed member",
+                                "",
+                                probes.mean())
+                        .ofFinished(probes.count(), failures),
                 new Observation(
                         "swim.first_probe_theory",
                         "periods until the first probe by Das et al. (2002): e / (e - 1) in large groups",
                         "",
                         1 / (1 - StrictMath.pow(1 - 1 / others, others))),
                 new Observation(
-                        "swim.detection", "time until the first member knows of a failure", "s", detections.mean()),
-                new Observation("swim.spread", "mean time until a member knows of a failure", "s", spread.mean()),
+                                "swim.detection",
+                                "time until the first member knows of a failure",
+                                "s",
+                                detections.mean())
+                        .ofFinished(detections.count(), failures),
+                new Observation("swim.spread", "mean time until a member knows of a failure", "s", spread.mean())
+                        .ofFinished(spread.count(), spread.count() + untold),
                 new Observation(
                         "swim.errors", "members taken for failed that were up, each time one did so", "", errors));
     }

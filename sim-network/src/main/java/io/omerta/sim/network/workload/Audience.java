@@ -6,6 +6,7 @@ import io.omerta.sim.stats.Tally;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Whom things that spread could reach: the nodes that were on when each began. Where nodes come and go, a share of all nodes would
@@ -35,15 +36,26 @@ public final class Audience {
         present.add(on.equals(last) ? last : on); // mostly the same nodes as before
     }
 
+    /** How often one of them lacks the thing, over all things. */
+    public long missed(Holding holding) {
+        return IntStream.range(0, present.size())
+                .mapToLong(thing -> present.get(thing).cardinality() - reached(thing, holding))
+                .sum();
+    }
+
+    private long reached(int thing, Holding holding) {
+        return present.get(thing).stream()
+                .filter(node -> holding.has(thing, node))
+                .count();
+    }
+
     /** The mean share of them that things have reached. */
     public Observation coverage(String name, Holding holding) {
         Tally shares = new Tally();
         for (int thing = 0; thing < present.size(); thing++) {
             BitSet on = present.get(thing);
-            int number = thing;
-            long reached = on.stream().filter(node -> holding.has(number, node)).count();
             if (!on.isEmpty()) {
-                shares.add((double) reached / on.cardinality());
+                shares.add((double) reached(thing, holding) / on.cardinality());
             }
         }
         return new Observation(

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * How blocks spread. The time to a fraction of the network is measured from the creation of a block to the moment when
- * that fraction of all nodes, rounded up, had it; a block that never gets so far does not count there, but lowers the
+ * that fraction of all nodes, rounded up, had it; a block that never gets so far is unfinished there, and lowers the
  * coverage.
  */
 final class BlockStatistics {
@@ -30,15 +30,15 @@ final class BlockStatistics {
         int found = ledger.count() - 1;
         double stale = found == 0 ? Double.NaN : 1 - (double) ledger.mainChain().cardinality() / found;
         return List.of(
-                new Observation("propagation.t50", "time to half of the nodes", "ms", meanMillisTo(0.5)),
-                new Observation("propagation.t90", "time to 90 % of the nodes", "ms", meanMillisTo(0.9)),
-                new Observation("propagation.t99", "time to 99 % of the nodes", "ms", meanMillisTo(0.99)),
+                timeTo("propagation.t50", "half", 0.5),
+                timeTo("propagation.t90", "90 %", 0.9),
+                timeTo("propagation.t99", "99 %", 0.99),
                 new Observation("propagation.coverage", "nodes reached by a block", "", coverage.mean()),
                 new Observation("chain.blocks", "blocks found", "", found),
                 new Observation("chain.stale_rate", "blocks that left the longest chain", "", stale));
     }
 
-    private double meanMillisTo(double fraction) {
+    private Observation timeTo(String name, String share, double fraction) {
         int target = (int) Math.ceil(fraction * nodes);
         Tally millis = new Tally();
         for (int block = 1; block < ledger.count(); block++) {
@@ -46,7 +46,8 @@ final class BlockStatistics {
                 millis.add(ledger.arrivalNanos(block, target) / 1e6);
             }
         }
-        return millis.mean();
+        return new Observation(name, "time to " + share + " of the nodes", "ms", millis.mean())
+                .ofFinished(millis.count(), ledger.count() - 1L);
     }
 
     /** One row for each block; where a block stands is told by its own number and that of the one before it. */

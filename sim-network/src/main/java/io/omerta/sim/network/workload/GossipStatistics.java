@@ -32,8 +32,8 @@ final class GossipStatistics {
                         "rumours that everyone heard",
                         "",
                         rumours.started() == 0 ? Double.NaN : (double) rumours.complete() / rumours.started()),
-                new Observation("gossip.t50", "time to half of the nodes", "ms", meanMillisTo(0.5)),
-                new Observation("gossip.t90", "time to 90 % of the nodes", "ms", meanMillisTo(0.9)),
+                timeTo("gossip.t50", "half", 0.5),
+                timeTo("gossip.t90", "90 %", 0.9),
                 new Observation("gossip.pushes_per_node", "pushes of a node for a rumour", "", perNode),
                 new Observation(
                         "gossip.redundancy",
@@ -61,7 +61,7 @@ final class GossipStatistics {
         return s;
     }
 
-    private double meanMillisTo(double fraction) {
+    private Observation timeTo(String name, String share, double fraction) {
         int target = (int) Math.ceil(fraction * nodes);
         Tally millis = new Tally();
         for (int rumour = 0; rumour < rumours.started(); rumour++) {
@@ -69,7 +69,8 @@ final class GossipStatistics {
                 millis.add(rumours.arrivalNanos(rumour, target) / 1e6);
             }
         }
-        return millis.mean();
+        return new Observation(name, "time to " + share + " of the nodes", "ms", millis.mean())
+                .ofFinished(millis.count(), rumours.started());
     }
 
     List<Panel> panels(int fanout, long endNanos) {

@@ -34,6 +34,9 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
     private long delivered;
     private long dropped;
 
+    /** Those of the warm-up too. */
+    private long underWay;
+
     /** Messages of which both copies are on their way (false), or one is and the other has arrived (true). */
     private final Map<Sending, Boolean> twins = new LinkedHashMap<>();
 
@@ -75,6 +78,7 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
         network.startTimer(node, timer, nextGap(node), 0);
         if (peers.candidates(node) > 0) {
             sent++;
+            underWay++;
             int peer = peers.one(node, streams[node]);
             long now = network.kernel().now();
             wasCopied = false;
@@ -114,6 +118,7 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
             twins.replace(sending, true);
         }
         delivered++;
+        underWay--;
         delays.add(network.kernel().now() - sentAtNanos);
     }
 
@@ -121,6 +126,7 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
     public void onDropped(int to, int from, long sentAtNanos, DropReason reason) {
         if (twins.remove(new Sending(from, to, sentAtNanos)) == null) {
             dropped++;
+            underWay--;
         }
     }
 
@@ -139,13 +145,14 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
                         "pings that arrived, of those decided",
                         "",
                         decided == 0 ? Double.NaN : delivered / decided),
-                new Observation("ping.delay_mean", "mean delay of a ping", "ms", delays.meanNanos() / 1e6),
-                new Observation("ping.delay_p50", "median delay of a ping", "ms", delays.quantileNanos(0.5) / 1e6),
-                new Observation(
-                        "ping.delay_p99",
-                        "99th percentile of the delay of a ping",
-                        "ms",
-                        delays.quantileNanos(0.99) / 1e6));
+                delay("ping.delay_mean", "mean delay of a ping", delays.meanNanos()),
+                delay("ping.delay_p50", "median delay of a ping", delays.quantileNanos(0.5)),
+                delay("ping.delay_p99", "99th percentile of the delay of a ping", delays.quantileNanos(0.99)));
+    }
+
+    /** A ping that is dropped has no delay; one that is still on its way has one that is not known. */
+    private Observation delay(String name, String label, double nanos) {
+        return new Observation(name, label, "ms", nanos / 1e6).ofFinished(delivered, delivered + underWay);
     }
 
     @Override

@@ -146,6 +146,10 @@ public final class Progress implements SessionCheck {
                 new Observation(
                         "recovery.completed", "sessions begun after the last fault that came to their end", "", ended),
                 new Observation(
-                        "recovery.time", "mean time to the end of a session begun after the last fault", "s", seconds));
+                                "recovery.time",
+                                "mean time to the end of a session begun after the last fault",
+                                "s",
+                                seconds)
+                        .ofFinished(ended, ends.size()));
     }
 }

@@ -1,0 +1,77 @@
+package io.omerta.scenarios.search;
+
+import io.omerta.reports.text.NumberText;
+import io.omerta.scenarios.run.Warnings;
+import io.omerta.sim.agents.search.SearchSpec;
+import io.omerta.sim.agents.search.SearchSpec.Objective;
+import io.omerta.sim.record.Metric;
+import io.omerta.sim.record.RunResult;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What the tries of a search are ranked by. A time that leaves out many cases is a lower bound, and cannot win by being short. */
+public final class ObjectiveValues {
+    private final List<Objective> objectives;
+
+    /** For each objective, the tries in which its mean left something out. */
+    private final Map<Objective, Long> unfinished = new LinkedHashMap<>();
+
+    private final Map<Objective, Long> seldom = new LinkedHashMap<>();
+    private long tries;
+
+    public ObjectiveValues(SearchSpec search) {
+        this.objectives = search.objectives();
+    }
+
+    /**
+     * Takes note of a try, and gives a value for each objective; NaN where it has none.
+     *
+     * @param result null if it came to none
+     */
+    public List<Double> add(@Nullable RunResult result) {
+        tries++;
+        List<Metric> metrics = result == null ? List.of() : result.metrics();
+        return objectives.stream()
+                .map(objective -> metrics.stream()
+                        .filter(metric -> metric.name().equals(objective.metric()))
+                        .findFirst()
+                        .map(metric -> value(objective, metric))
+                        .orElse(Double.NaN)) // a setting may put another workload in
+                .toList();
+    }
+
+    private double value(Objective objective, Metric metric) {
+        if (metric.meanUnfinished() > Metric.HARMLESS_UNFINISHED) {
+            unfinished.merge(objective, 1L, Long::sum);
+            return objective.maximal() ? metric.estimate().value() : Double.NaN;
+        }
+        if (!NumberText.among(metric).isEmpty()) {
+            seldom.merge(objective, 1L, Long::sum);
+        }
+        return metric.estimate().value();
+    }
+
+    /** A warning for each objective by which some tries could not be compared with the others. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        unfinished.forEach((objective, count) -> warnings.add(warning(
+                objective,
+                count,
+                "left out over " + NumberText.percentWritten(Metric.HARMLESS_UNFINISHED)
+                        + " of its cases, which did not get there; "
+                        + (objective.maximal()
+                                ? "they were ranked by the rest, so too low: search for the share that gets there too"
+                                : "they were ranked last"))));
+        seldom.forEach((objective, count) -> warnings.add(
+                warning(objective, count, "was observed in some replications alone; they were ranked by these")));
+        return warnings;
+    }
+
+    private String warning(Objective objective, long count, String what) {
+        return Warnings.note("in " + NumberText.count(count) + " of the search's " + NumberText.count(tries) + " runs, "
+                + objective.metric() + " " + what);
+    }
+}
