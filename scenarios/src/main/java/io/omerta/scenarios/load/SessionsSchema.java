@@ -145,7 +145,8 @@ final class SessionsSchema {
             "until",
             ChoiceSchema.of(Reach.class),
             "settlement",
-            "How far a session goes: to the lock, which is released when it expires; to the attestation of how long"
+            "How far a session goes: to the lock, which is released when it expires, or in version 2 closed for nothing"
+                    + " since no machine begins; to the attestation of how long"
                     + " the provider's machine was used, which needs a duration of the run; or to the settlement, which"
                     + " pays for that time.");
     private static final Key<Long> SESSION_DURATION = Key.withDefault(

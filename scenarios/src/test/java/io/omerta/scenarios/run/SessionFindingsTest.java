@@ -287,6 +287,21 @@ class SessionFindingsTest {
         assertEquals(10, metric(run, "sessions.served"));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aLockIsServedAlsoWhereSessionsEndWithIt(int version) {
+        String locks =
+                """
+                schema_version: 2
+                replications: 1
+                duration: 10 min
+                network: {preset: omerta, nodes: 20, loss: off}
+                workload: {type: sessions, until: lock, sessions: 3, interval: 5 s}
+                """;
+        RunOutcome run = Runs.run(Runs.scenario(locks, "workload.version=" + version));
+        assertEquals(3, Runs.metrics(run).get("sessions.served"));
+    }
+
     @Test
     void aMachineThatNeverCameUpWasNotMetered() {
         RunOutcome run = run(2, LOCK, "duration=10 min", "workload.metered={machines: {boot_failures: 1}}");

@@ -161,6 +161,18 @@ class UnfinishedCasesTest {
     }
 
     @Test
+    void aCaseThatEndsAfterHoursIsNotTakenForEndless() {
+        RunOutcome outcome = run(
+                """
+                network: {preset: omerta, nodes: 20, loss: off, overlay: {type: random-regular, degree: 8}}
+                workload: {type: gossipsub, messages: 1, size: 100 MB}
+                faults: [{type: throttle, at: 0 s, nodes: all, factor: 0.001}]
+                """);
+        double millis = metric(outcome, "gossipsub.delay_p99").estimate().value();
+        assertTrue(millis > 3_600_000 && Double.isFinite(millis), String.valueOf(millis));
+    }
+
+    @Test
     void locksThatWereNotMade() {
         RunOutcome outcome = run(
                 """

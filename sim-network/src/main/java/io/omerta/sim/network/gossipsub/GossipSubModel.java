@@ -1,5 +1,6 @@
 package io.omerta.sim.network.gossipsub;
 
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.gossipsub.RecentMessages.Seen;
@@ -30,7 +31,6 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
     private static final int ID_BYTES = 40;
     private static final int HISTORY_GOSSIPED = 3;
     private static final int MOST_HOPS = 14;
-    private static final long LONGEST_NANOS = 3_600_000_000_000L;
 
     private final GossipSubSpec spec;
     private final Network network;
@@ -50,7 +50,7 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
     private final int want;
     private final int heartbeat;
     private final Tally hops = new Tally();
-    private final DelayHistogram delays = new DelayHistogram(LONGEST_NANOS);
+    private final DelayHistogram delays = new DelayHistogram(EventKernel.MAX_TIME_NANOS);
     private final double[] byHops = new double[MOST_HOPS + 1];
     private long duplicates;
     private long repaired;

@@ -4,7 +4,7 @@ import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.wire.Value;
-import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.stats.DelayHistogram;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.stats.Tally;
@@ -16,7 +16,7 @@ import java.util.TreeSet;
 
 /** What is counted of sessions. */
 final class Marks {
-    private static final long BOUND_NANOS = 1000 * VirtualTime.HOUR;
+    private static final long BOUND_NANOS = EventKernel.MAX_TIME_NANOS;
 
     /** Of one count. */
     private static final class Tallies {

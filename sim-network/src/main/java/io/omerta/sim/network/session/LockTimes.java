@@ -3,6 +3,7 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.session.check.Interest;
 import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.network.session.check.StepWatcher;
@@ -11,14 +12,13 @@ import io.omerta.sim.stats.Observation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** What honest consumers see of the service: how many of their locks are made, and how long that takes. */
 final class LockTimes implements StepWatcher {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Map<Hash, Long> askedNanos = new LinkedHashMap<>();
-    private final DelayHistogram delays = new DelayHistogram(TimeUnit.HOURS.toNanos(1));
+    private final DelayHistogram delays = new DelayHistogram(EventKernel.MAX_TIME_NANOS);
     private long asked;
 
     @Override

@@ -9,6 +9,7 @@ import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.stats.DelayHistogram;
 import io.omerta.sim.stats.Observation;
@@ -35,6 +36,7 @@ final class MeteringMarks implements SessionListener {
     /** One session as both sides see it. */
     private static final class Metered {
         private long askedNanos = -1;
+        private boolean isAskedHonestly;
         private boolean began;
 
         /** Whether the consumer knows of its machine, and so takes its steps. */
@@ -63,8 +65,7 @@ final class MeteringMarks implements SessionListener {
     private final IntPredicate serves;
     private final Map<Hash, Metered> sessions = new TreeMap<>();
 
-    /** A provider may wait for hours until it can rely on a lock, which lasts a day at most. */
-    private final DelayHistogram firstSeconds = new DelayHistogram(TimeUnit.DAYS.toNanos(2));
+    private final DelayHistogram firstSeconds = new DelayHistogram(EventKernel.MAX_TIME_NANOS);
 
     /**
      * @param honest whether a node keeps to the protocol
@@ -82,6 +83,7 @@ final class MeteringMarks implements SessionListener {
             case "00@2.Consumer" -> {
                 if (input instanceof MachineInput.Triggered) {
                     session(key).askedNanos = Math.max(session(key).askedNanos, timeNanos);
+                    session(key).isAskedHonestly = honest.test(node);
                 }
             }
             case "01@2.Provider" -> ofProvider(timeNanos, node, key, state, outcome.next());
@@ -172,7 +174,7 @@ final class MeteringMarks implements SessionListener {
             }
         }
         long unserved = sessions.values().stream()
-                .filter(session -> session.askedNanos >= 0 && !session.began)
+                .filter(session -> session.isAskedHonestly && !session.began)
                 .count();
         List<Observation> seen = new ArrayList<>();
         seen.add(new Observation(

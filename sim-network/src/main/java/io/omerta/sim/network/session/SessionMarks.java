@@ -13,6 +13,7 @@ import java.util.Set;
 
 /** What happened how often, so that a run in which nothing happened does not pass for one in which nothing went wrong. */
 final class SessionMarks implements StepWatcher {
+    private final boolean runsMachines;
     private long begun;
     private long locked;
     private final Set<Hash> refused = new LinkedHashSet<>();
@@ -25,6 +26,11 @@ final class SessionMarks implements StepWatcher {
     private long timeouts;
     private long crashes;
     private long steps;
+
+    /** @param runsMachines whether sessions go beyond the lock; else a provider serves under one as soon as it relies on it */
+    SessionMarks(boolean runsMachines) {
+        this.runsMachines = runsMachines;
+    }
 
     void begun() {
         begun++;
@@ -58,6 +64,9 @@ final class SessionMarks implements StepWatcher {
         failed += step.failsLock() ? 1 : 0;
         if (step.isOf("00@2")) {
             locked += step.enters("Consumer", "LOCKED") ? 1 : 0;
+            if (!runsMachines && step.enters("Provider", "SERVING")) {
+                served.add(step.key().session());
+            }
         } else if (step.isOf("01@2")) {
             if (step.enters("Provider", "RUNNING") || step.enters("Provider", "RUNNING_OUT")) {
                 served.add(step.key().session());

@@ -57,7 +57,7 @@ public final class SessionWorkload implements Workload {
     private final NodePopulation nodes;
     private final SessionPopulation population;
     private final Overlay overlay;
-    private final SessionMarks marks = new SessionMarks();
+    private final SessionMarks marks;
     private final SessionEconomy economy;
     private final SessionOwners owners;
     private final DailySessions daily;
@@ -93,6 +93,7 @@ public final class SessionWorkload implements Workload {
             OwnerChoice choice,
             boolean nodesMayRestart) {
         this.spec = spec;
+        this.marks = new SessionMarks(spec.reach() != SessionsSpec.Reach.LOCK);
         this.network = network;
         this.kernel = network.kernel();
         this.nodes = network.population();
