@@ -106,8 +106,12 @@ public record Quantity(String name, String label, String unit, List<Value> value
 
     /** A value with its unit, to three digits, for lists of many. */
     public String shortText(Value value) {
-        String number = NumberText.significant(value.estimate().value(), 3);
-        return completed(number, value);
+        return shortNumber(value) + value.among();
+    }
+
+    /** The same without what it leaves out, for those who say that elsewhere. */
+    public String shortNumber(Value value) {
+        return withUnit(NumberText.significant(value.estimate().value(), 3), value);
     }
 
     /** The variants of a run by the names that its metrics give them, in the order of the run. */
@@ -125,10 +129,10 @@ public record Quantity(String name, String label, String unit, List<Value> value
                         && value.estimate().low() == value.estimate().high()
                 ? NumberText.significant(value.estimate().value(), 4)
                 : NumberText.estimate(value.estimate());
-        return completed(number, value);
+        return withUnit(number, value) + value.among();
     }
 
-    private String completed(String number, Value value) {
-        return (unit.isEmpty() || !value.isObserved() ? number : number + " " + unit) + value.among();
+    private String withUnit(String number, Value value) {
+        return unit.isEmpty() || !value.isObserved() ? number : number + " " + unit;
     }
 }

@@ -67,8 +67,13 @@ final class Comparison {
                 }
             }
             html.close()
-                    .element("td", quantity.shortText(value), "class", "number", "title", quantity.text(value))
+                    .element("td", quantity.shortNumber(value), "class", "number", "title", quantity.text(value))
                     .closeLine();
+            if (!value.among().isEmpty()) { // beside the number it would leave no room for the bar
+                html.open("tr")
+                        .element("td", value.among().strip(), "class", "number soft", "colspan", "3")
+                        .closeLine();
+            }
         }
         html.close().closeLine();
     }

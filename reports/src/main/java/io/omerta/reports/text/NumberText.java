@@ -176,10 +176,10 @@ public final class NumberText {
         return observed == 0 ? "" : gaps.toString();
     }
 
-    /** A share below 1 in whole per cent, rounded up so that it is above a limit that it exceeds, but never to 100. */
+    /** A share in whole per cent, rounded up so that it is above a limit that it exceeds, but not to 100. */
     public static String percentUp(double share) {
         double percent = Math.ceil(100 * share - PERCENT_ERROR);
-        return (percent < 100 ? fixed(percent, 0) : "over 99") + " %";
+        return (percent < 100 || share == 1 ? fixed(percent, 0) : "over 99") + " %";
     }
 
     private static String limits(String low, String high) {

@@ -288,7 +288,7 @@ final class ExpectationVerdict {
      * @param open replications that say nothing because of theirs
      */
     private String unfinished(Expectation expectation, boolean isOpen, int open) {
-        Metric metric = expected.metric(expectation.metric(), expectation);
+        Metric metric = expected.mostUnfinished(expectation);
         double allowed = expectation.unfinishedAtMost();
         String limit = ", where unfinished_at_most allows " + NumberText.percentWritten(allowed);
         if (open > 0) {

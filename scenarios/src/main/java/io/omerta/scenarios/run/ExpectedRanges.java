@@ -206,17 +206,38 @@ final class ExpectedRanges {
                 .count();
     }
 
+    /** Of the metric and one that it is to equal, the one that leaves more cases out. */
+    Metric mostUnfinished(Expectation expectation) {
+        Metric metric = metric(expectation.metric(), expectation);
+        Metric other = compared(expectation);
+        return other != null && other.meanUnfinished() > metric.meanUnfinished() ? other : metric;
+    }
+
+    private @Nullable Metric compared(Expectation expectation) {
+        Expectation.Target target = expectation.target();
+        return target != null && target.value() instanceof Expectation.OtherMetric other
+                ? metric(other.metric(), expectation)
+                : null;
+    }
+
     /** Unfinished cases would raise a value: what is too high stays so, and so does what only has to be high enough. */
     private boolean isOpen(Expectation expectation, Metric metric, int replication) {
-        double unfinished = replication == MEAN ? metric.meanUnfinished() : metric.unfinishedIn(replication);
         double value = replication == MEAN
                 ? metric.estimate().value()
                 : metric.perReplication().get(replication);
-        if (unfinished <= expectation.unfinishedAtMost() || Double.isNaN(value)) {
+        Metric other = compared(expectation);
+        boolean isTargetOpen = other != null && unfinished(other, replication) > expectation.unfinishedAtMost();
+        if (Double.isNaN(value)
+                || (!isTargetOpen && unfinished(metric, replication) <= expectation.unfinishedAtMost())) {
             return false;
         }
         List<ExpectedRange> ranges = of(expectation, metric, replication);
-        return ranges.stream().noneMatch(range -> value > range.high())
+        List<ExpectedRange> firm = isTargetOpen ? ranges.subList(0, ranges.size() - 1) : ranges;
+        return firm.stream().noneMatch(range -> value > range.high())
                 && !ranges.stream().allMatch(range -> range.holds(value) && range.holds(Double.POSITIVE_INFINITY));
+    }
+
+    private static double unfinished(Metric metric, int replication) {
+        return replication == MEAN ? metric.meanUnfinished() : metric.unfinishedIn(replication);
     }
 }

@@ -48,7 +48,7 @@ final class MeasuredText {
     /** What follows a value that leaves out more than a share of its cases; else "". */
     static String unfinished(Metric metric, double harmless) {
         return metric.estimate().count() > 0 && metric.meanUnfinished() > harmless
-                ? "; " + NumberText.percentUp(metric.meanUnfinished()) + " of the cases are unfinished and left out"
+                ? "; " + NumberText.percentUp(metric.meanUnfinished()) + " of the cases are unfinished"
                 : "";
     }
 

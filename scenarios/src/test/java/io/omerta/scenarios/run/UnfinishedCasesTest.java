@@ -43,7 +43,7 @@ class UnfinishedCasesTest {
     @Test
     void rumoursThatNeverGotSoFar() {
         RunOutcome outcome = run(SPLIT);
-        assertLeavesOutAllBut(outcome, "gossip.complete", "gossip.t90");
+        assertLeavesOutAllBut(outcome, "gossip.complete", "gossip.t90", "gossip.last_completion");
         assertEquals(List.of(), metric(outcome, "gossip.coverage").unfinished());
     }
 
@@ -77,6 +77,15 @@ class UnfinishedCasesTest {
                 expected == Outcome.INCONCLUSIVE,
                 verdict.measured().contains("unfinished_at_most"),
                 verdict.measured());
+    }
+
+    @Test
+    void norIsAnythingEqualToSuchATime() {
+        String expect =
+                "expect: [{id: t, metric: network.delay_mean, equals: gossip.t90, tolerance: {absolute: 60000}}]";
+        Verdict verdict = Runs.verdict(run(SPLIT + expect), "t");
+        assertEquals(Outcome.INCONCLUSIVE, verdict.outcome());
+        assertTrue(verdict.measured().contains("% of the cases are unfinished, where"), verdict.measured());
     }
 
     @Test

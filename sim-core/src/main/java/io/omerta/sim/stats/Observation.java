@@ -9,7 +9,7 @@ import java.io.Serializable;
  * @param label name for people
  * @param unit unit symbol, such as "ms", or "" for a pure number
  * @param value the measurement in that unit; NaN where the replication observed nothing
- * @param unfinished of a time until something: the share of the cases that did not get there, and that the value leaves out; else 0
+ * @param unfinished of a time until something: the share of the cases that did not get there, which make the value a lower bound; else 0
  */
 public record Observation(String name, String label, String unit, double value, double unfinished)
         implements Serializable {

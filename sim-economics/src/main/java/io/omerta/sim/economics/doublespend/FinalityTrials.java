@@ -75,6 +75,12 @@ final class FinalityTrials implements Rounds.Work {
                 .toArray();
     }
 
+    /** The median time until payments are final; those that never are count as unfinished. */
+    Observation median(String name, String label, int connectivity, int threshold) {
+        return new Observation(name, label, "s", median(connectivity, threshold))
+                .ofFinished(finished(connectivity, threshold).length, trials);
+    }
+
     /** Median over the payments that became final, seconds; NaN if none did. */
     double median(int connectivity, int threshold) {
         double[] sorted = finished(connectivity, threshold);
@@ -93,7 +99,7 @@ final class FinalityTrials implements Rounds.Work {
                 String connectivity = Settings.text(study.connectivities().get(c));
                 String name = "peers" + threshold + ".connectivity" + connectivity;
                 String label = threshold + " of the peers, connectivity " + connectivity;
-                seen.add(new Observation("finality.median." + name, "median finality, " + label, "s", median(c, t)));
+                seen.add(median("finality.median." + name, "median finality, " + label, c, t));
                 seen.add(new Observation(
                         "finality.reached." + name,
                         "payments that become final, " + label,

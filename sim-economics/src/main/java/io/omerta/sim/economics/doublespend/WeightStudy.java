@@ -100,7 +100,12 @@ public record WeightStudy(double connectivity, double detection, double threshol
         public List<Observation> observations() {
             boolean given = study.inputs == Inputs.GIVEN;
             double detection = given ? study.detection : noticing.probability(0);
-            double latency = given ? study.latencySeconds : finality.median(0, 0);
+            String name = "currency.latency";
+            String label = "time until a payment is final";
+            Observation untilFinal = given
+                    ? new Observation(name, label, "s", study.latencySeconds)
+                    : finality.median(name, label, 0, 0);
+            double latency = untilFinal.value();
             // Where no payment becomes final there is no latency, and the index is that of the slowest.
             double weight = weight(
                     study.connectivity, detection, study.threshold, Double.isNaN(latency) ? SLOW_SECONDS : latency);
@@ -108,7 +113,7 @@ public record WeightStudy(double connectivity, double detection, double threshol
                     new Observation("currency.weight", "weight of the currency", "", weight),
                     new Observation("currency.class", "class, 1 village to 5 blockchain", "", weightClass(weight)),
                     new Observation("currency.detection", "double spends noticed", "%", 100 * detection),
-                    new Observation("currency.latency", "time until a payment is final", "s", latency));
+                    untilFinal);
         }
 
         @Override

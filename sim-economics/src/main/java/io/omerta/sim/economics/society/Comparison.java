@@ -37,11 +37,7 @@ final class Comparison {
                 new Observation("attack.return", "return of the attack beyond honest use", "coins", netReturn),
                 new Observation("attack.success", "returns more than honest use", "%", netReturn > 0 ? 100 : 0),
                 new Observation("attack.harm", "harm to honest parties", "coins", harm(attack, honest)),
-                new Observation(
-                        "attack.recovery",
-                        "days after an attack until honest parties are as well off as without it",
-                        "d",
-                        new Recovery(attack.history(), honest.history()).days()),
+                new Recovery(attack.history(), honest.history()).observation(),
                 difference(
                         "attack.trust",
                         "trust of attackers less what honest work earns them",

@@ -69,7 +69,8 @@ final class Detection {
         return hostileSince[identity] != NEVER && noticedOn[identity] != NEVER;
     }
 
-    private int both() {
+    /** How many did harm and were noticed. */
+    int both() {
         int both = 0;
         for (int i = 0; i < hostileSince.length; i++) {
             both += isBoth(i) ? 1 : 0;

@@ -1,7 +1,10 @@
 package io.omerta.sim.economics.society;
 
 import io.omerta.sim.economics.society.SocietyHistory.Series;
+import io.omerta.sim.stats.Observation;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * How a society recovers from attacks, beside the same one without any: honest parties are as well off again once the trust
@@ -16,30 +19,42 @@ record Recovery(SocietyHistory attack, SocietyHistory honest) {
 
     private static final int MONTH_DAYS = 30;
 
-    /** Days from the last hostile act to the last day out of the band, the most after any attack; NaN without an attack. */
-    double days() {
+    /**
+     * What followed one attack, until the next or the end of the run.
+     *
+     * @param days from its last hostile act to the last day out of the band
+     * @param isOver whether a day within the band came after that
+     */
+    private record Aftermath(int days, boolean isOver) {}
+
+    /** The most days after any attack; NaN without one. Attacks that the society has not got over are unfinished. */
+    Observation observation() {
+        List<Aftermath> all = aftermaths();
+        return new Observation(
+                        "attack.recovery",
+                        "days after an attack until honest parties are as well off as without it",
+                        "d",
+                        all.stream().mapToDouble(Aftermath::days).max().orElse(Double.NaN))
+                .ofFinished(all.stream().filter(Aftermath::isOver).count(), all.size());
+    }
+
+    private List<Aftermath> aftermaths() {
         double[] acts = Arrays.copyOf(attack.of(Series.HOSTILE_ACTS), attack.recorded());
-        double longest = Double.NaN;
+        List<Aftermath> all = new ArrayList<>();
         int lastAct = -1;
         int lastAway = -1;
-        for (int day = 0; day < acts.length; day++) {
-            if (acts[day] > 0) {
-                longest = longer(longest, lastAct, lastAway, day);
+        for (int day = 0; day <= acts.length; day++) {
+            if (day == acts.length || acts[day] > 0) {
+                if (lastAct >= 0 && day - lastAct >= CALM_DAYS) {
+                    all.add(new Aftermath(lastAway - lastAct, lastAway < day - 1));
+                }
                 lastAct = day;
                 lastAway = day;
             } else if (isAway(day)) {
                 lastAway = day;
             }
         }
-        return longer(longest, lastAct, lastAway, acts.length);
-    }
-
-    private static double longer(double longest, int lastAct, int lastAway, int end) {
-        if (lastAct < 0 || end - lastAct < CALM_DAYS) {
-            return longest;
-        }
-        double days = lastAway - lastAct;
-        return Double.isNaN(longest) ? days : Math.max(longest, days);
+        return all;
     }
 
     private boolean isAway(int day) {

@@ -62,11 +62,12 @@ final class SocietyObservations {
                 "detection.recall",
                 "part of those who did harm who were noticed",
                 society.detection().recall());
-        add(
-                "detection.days",
-                "days until those who did harm were noticed",
-                "d",
-                society.detection().days());
+        seen.add(new Observation(
+                        "detection.days",
+                        "days until those who did harm were noticed",
+                        "d",
+                        society.detection().days())
+                .ofFinished(society.detection().both(), society.detection().hostile()));
         add("detection.hostile", "identities that did harm", society.detection().hostile());
         add("coins.burnt", "coins burnt", "coins", society.coins().burnt());
         add(

@@ -22,7 +22,7 @@ class RecoveryTest {
     }
 
     private double days() {
-        return new Recovery(attack, honest).days();
+        return new Recovery(attack, honest).observation().value();
     }
 
     @Test
@@ -51,6 +51,18 @@ class RecoveryTest {
         Arrays.fill(attack.trust(Role.PROVIDER), 50, 60, 5);
         Arrays.fill(attack.trust(Role.PROVIDER), 150, 185, 5);
         assertEquals(34, days());
+    }
+
+    @Test
+    void anAttackThatIsStillFeltWhenTheNextComesOrTheRunEndsIsUnfinished() {
+        attack.of(Series.HOSTILE_ACTS)[50] = 1;
+        attack.of(Series.HOSTILE_ACTS)[150] = 1;
+        Arrays.fill(attack.trust(Role.PROVIDER), 50, 149, 5);
+        assertEquals(0, new Recovery(attack, honest).observation().unfinished());
+        attack.trust(Role.PROVIDER)[149] = 5;
+        assertEquals(0.5, new Recovery(attack, honest).observation().unfinished());
+        attack.trust(Role.PROVIDER)[DAYS - 1] = 5;
+        assertEquals(1, new Recovery(attack, honest).observation().unfinished());
     }
 
     @Test

@@ -41,10 +41,11 @@ final class GossipStatistics {
                         "",
                         pushes == 0 ? Double.NaN : (double) redundant / (pushes + copies)),
                 new Observation(
-                        "gossip.last_completion",
-                        "virtual time when the last rumour was complete",
-                        "s",
-                        completedAtNanos < 0 ? Double.NaN : completedAtNanos / 1e9));
+                                "gossip.last_completion",
+                                "virtual time when the last rumour was complete",
+                                "s",
+                                completedAtNanos < 0 ? Double.NaN : completedAtNanos / 1e9)
+                        .ofFinished(rumours.complete(), rumours.started()));
     }
 
     /** The positive solution of s = 1 - exp(-f s), by iteration from above; 0 for f up to 1. */
