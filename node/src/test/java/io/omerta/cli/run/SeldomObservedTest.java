@@ -77,6 +77,11 @@ class SeldomObservedTest {
         List<String> tries = Files.readAllLines(folder.resolve("out/latest/tries.csv"));
         assertTrue(tries.get(1).startsWith("0,1,held,,false,,"), tries.toString());
         assertTrue(tries.get(2).startsWith("1,1,held,,true,"), tries.toString());
+
+        printed("search", search.replace("t90}", "t90, unfinished_at_most: 1}"));
+        String first =
+                Files.readAllLines(folder.resolve("out/latest/tries.csv")).get(1);
+        assertTrue(first.matches("0,1,held,,(true|false),[0-9.]+,2"), first);
     }
 
     @Test

@@ -10,7 +10,7 @@ final class Tables {
     /** A number, perhaps with sign, grouping, interval, power of ten, per cent or what it leaves out; or the sign for no observation. */
     private static final Pattern NUMERIC =
             Pattern.compile("[-−+±<>≤≥≈~]?\\s?(\\d[\\d,. ]*|[∞–—])([eE][-+]?\\d+)?([\\d\\s,.±%×⁻⁰¹²³⁴⁵⁶⁷⁸⁹\\[\\]()−-]*)"
-                    + "(in [\\d,]+ of [\\d,]+\\)|[^()]*unfinished\\))?");
+                    + "(in [\\d,]+ of [\\d,]+(; (over )?\\d+ % unfinished)?\\)|(over 99 % )?unfinished\\))?");
 
     private static final Pattern REPORT = Pattern.compile("(\\.\\./)+[A-Za-z0-9._/-]+/index\\.html");
 

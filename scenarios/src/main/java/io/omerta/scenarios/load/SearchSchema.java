@@ -4,6 +4,7 @@ import io.omerta.sim.agents.search.SearchMethod;
 import io.omerta.sim.agents.search.SearchSpec;
 import io.omerta.sim.agents.search.SearchSpec.Objective;
 import io.omerta.sim.agents.search.SearchSpec.Setting;
+import io.omerta.sim.record.Metric;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.EitherSchema.Form;
@@ -13,10 +14,13 @@ import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.ObjectSchema;
+import io.omerta.sim.schema.ObjectSchema.Alternative;
+import io.omerta.sim.schema.ProbabilitySchema;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Declares searches. */
 final class SearchSchema {
@@ -54,18 +58,20 @@ final class SearchSchema {
             Key.optional("maximize", ExpectationSchema.METRIC_NAME, "minimize", "The metric of which more is better.");
     private static final Key<String> MINIMIZE =
             Key.optional("minimize", ExpectationSchema.METRIC_NAME, "maximize", "The metric of which less is better.");
+    private static final Key<Double> UNFINISHED_AT_MOST = Key.optional(
+            "unfinished_at_most",
+            ProbabilitySchema.share(),
+            String.valueOf(Metric.HARMLESS_UNFINISHED),
+            "Of a time that is to be short: the share of its cases that may be left out because they did not get there. A try"
+                    + " with more is ranked last.");
+    private static final SchemaNode<Objective> OBJECTIVE = ObjectSchema.of(
+                    "an objective", List.of(MAXIMIZE, MINIMIZE, UNFINISHED_AT_MOST), SearchSchema::objective)
+            .withAlternatives(List.of(
+                    new Alternative(List.of(MAXIMIZE), List.of()),
+                    new Alternative(List.of(MINIMIZE), List.of(UNFINISHED_AT_MOST))));
     private static final Key<List<Objective>> OBJECTIVES = Key.required(
             "objectives",
-            new ListSchema<>(
-                    "objectives",
-                    ObjectSchema.exactlyOne(
-                            "an objective",
-                            List.of(MAXIMIZE, MINIMIZE),
-                            fields -> fields.isGiven(MAXIMIZE)
-                                    ? new Objective(fields.get(MAXIMIZE), true)
-                                    : new Objective(fields.get(MINIMIZE), false)),
-                    1,
-                    10),
+            new ListSchema<>("objectives", OBJECTIVE, 1, 10),
             "What is searched for: one, or for best-response one for each player.");
     private static final Key<SearchMethod> METHOD = Key.withDefault(
             "method",
@@ -87,6 +93,15 @@ final class SearchSchema {
             .checking(SearchSchema::check);
 
     private SearchSchema() {}
+
+    private static Objective objective(Fields fields) {
+        return fields.isGiven(MAXIMIZE)
+                ? new Objective(fields.get(MAXIMIZE), true)
+                : new Objective(
+                        fields.get(MINIMIZE),
+                        false,
+                        Objects.requireNonNullElse(fields.find(UNFINISHED_AT_MOST), Metric.HARMLESS_UNFINISHED));
+    }
 
     private static void check(Fields fields) {
         List<Setting> settings = fields.find(VARY);

@@ -44,11 +44,12 @@ public final class ObjectiveValues {
     }
 
     private double value(Objective objective, Metric metric) {
-        if (metric.meanUnfinished() > Metric.HARMLESS_UNFINISHED) {
+        if (metric.meanUnfinished() > objective.unfinishedAtMost()) {
             unfinished.merge(objective, 1L, Long::sum);
             return objective.maximal() ? metric.estimate().value() : Double.NaN;
         }
-        if (!NumberText.among(metric).isEmpty()) {
+        long observed = metric.estimate().count();
+        if (observed > 0 && observed < metric.perReplication().size()) {
             seldom.merge(objective, 1L, Long::sum);
         }
         return metric.estimate().value();
@@ -60,11 +61,11 @@ public final class ObjectiveValues {
         unfinished.forEach((objective, count) -> warnings.add(warning(
                 objective,
                 count,
-                "left out over " + NumberText.percentWritten(Metric.HARMLESS_UNFINISHED)
+                "left out over " + NumberText.percentWritten(objective.unfinishedAtMost())
                         + " of its cases, which did not get there; "
                         + (objective.maximal()
                                 ? "they were ranked by the rest, so too low: search for the share that gets there too"
-                                : "they were ranked last"))));
+                                : "they were ranked last: unfinished_at_most in the objective allows more"))));
         seldom.forEach((objective, count) -> warnings.add(
                 warning(objective, count, "was observed in some replications alone; they were ranked by these")));
         return warnings;

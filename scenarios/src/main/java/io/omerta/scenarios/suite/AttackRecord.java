@@ -63,7 +63,7 @@ public record AttackRecord(int schemaVersion, String commit, List<AttackResult> 
                 fields.put("observed", 0).put("replications", 0);
             }
             if (measure instanceof ObjectNode fields && !fields.has("unfinished")) {
-                fields.put("unfinished", 0.0);
+                fields.put("unfinished", "NaN");
             }
         }));
     }

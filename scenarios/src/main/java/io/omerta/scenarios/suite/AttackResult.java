@@ -100,7 +100,7 @@ public record AttackResult(
      * @param quantiles over replications: least, quartiles and most
      * @param observed replications that have a value of it
      * @param replications all of them; 0 if that was not recorded
-     * @param unfinished share of the cases that it leaves out
+     * @param unfinished share of the cases that it leaves out; NaN if that was not recorded
      */
     public record Measure(
             String name,

@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.Occurrences;
 import io.omerta.scenarios.suite.AttackResult.Measure;
 import io.omerta.scenarios.suite.AttackResult.Trial;
+import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * What is different from an earlier run: verdicts, how often attacks succeed, and measures that lie outside each other's
- * intervals or are observed more or less often. It is a regression, and violated, if an attack pays off more than a tenth sooner than it did.
+ * intervals or are observed or finished more or less often. It is a regression, and violated, if an attack pays off more than a tenth sooner than it did.
  */
 public final class BaselineComparison {
     /** Of the time until an attack pays off. */
@@ -129,7 +130,8 @@ public final class BaselineComparison {
                 && (is.value() < (1 - LARGEST_FALL) * was.value()
                         || (Double.isNaN(was.value()) && !Double.isNaN(is.value())));
         boolean cameOrWent = Double.isNaN(was.value()) != Double.isNaN(is.value())
-                || differ(was.occurrences(), levelWas, is.occurrences(), attack.confidence());
+                || differ(was.occurrences(), levelWas, is.occurrences(), attack.confidence())
+                || Math.abs(is.unfinished() - was.unfinished()) > Metric.HARMLESS_UNFINISHED;
         if (regression || cameOrWent || (outside(is.value(), was) && outside(was.value(), is))) {
             changes.add(
                     new Change(attack, is.variant(), is.name().replace('_', ' '), was.text(), is.text(), regression));

@@ -85,8 +85,23 @@ class BaselineComparisonTest {
                 compare(attack(0, found(100)), attack(0, found(10))).lines());
     }
 
+    @Test
+    void soIsOneOfWhichFewerCasesAreFinishedIfTheBaselineKnowsThat() {
+        assertEquals(
+                List.of("A1 defended: detection was 5.0 ± 1.0 s, is 5.0 ± 1.0 s (60 % unfinished)"),
+                compare(attack(0, found(100)), attack(0, found(100, 0.6))).lines());
+        assertEquals(
+                List.of(),
+                compare(attack(0, found(100, Double.NaN)), attack(0, found(100, 0.6)))
+                        .lines());
+    }
+
     private static Measure found(int times) {
-        return new Measure(Measure.DETECTION, "defended", "detection", "s", 5, 4, 6, List.of(), times, 100, 0);
+        return found(times, 0);
+    }
+
+    private static Measure found(int times, double unfinished) {
+        return new Measure(Measure.DETECTION, "defended", "detection", "s", 5, 4, 6, List.of(), times, 100, unfinished);
     }
 
     private static BaselineComparison compare(AttackResult before, AttackResult now) {

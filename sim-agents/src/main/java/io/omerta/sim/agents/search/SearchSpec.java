@@ -1,5 +1,6 @@
 package io.omerta.sim.agents.search;
 
+import io.omerta.sim.record.Metric;
 import java.util.List;
 
 /**
@@ -33,8 +34,14 @@ public record SearchSpec(SearchMethod method, List<Setting> settings, List<Objec
      *
      * @param metric its mean over the replications
      * @param maximal whether more of it is better
+     * @param unfinishedAtMost share of its cases that the metric may leave out, and still be taken as it is
      */
-    public record Objective(String metric, boolean maximal) {}
+    public record Objective(String metric, boolean maximal, double unfinishedAtMost) {
+        /** One that allows the usual share of unfinished cases. */
+        public Objective(String metric, boolean maximal) {
+            this(metric, maximal, Metric.HARMLESS_UNFINISHED);
+        }
+    }
 
     SearchSpace space() {
         return new SearchSpace(
