@@ -34,6 +34,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Declares expectations. */
@@ -126,28 +127,16 @@ final class ExpectationSchema {
             "no upper limit",
             "With \"over: rate\": the largest share of replications of which it may be true.");
 
-    private static final Key<Double> UNFINISHED_AT_MOST = Key.optional(
-            "unfinished_at_most",
-            ProbabilitySchema.share(),
-            String.valueOf(Metric.HARMLESS_UNFINISHED),
+    private static final Key<Double> UNFINISHED_AT_MOST = unfinishedKey(
             "Of a time until something: the share of its cases that may be left out because they did not get there. With"
                     + " more, a verdict that they could change is inconclusive.");
 
+    /** What is said of a metric. */
+    private static final List<Key<?>> STATEMENT =
+            List.of(OVER, AT_LEAST, AT_MOST, IN_AT_LEAST, IN_AT_MOST, EQUALS, TOLERANCE, UNFINISHED_AT_MOST);
+
     private static final SchemaNode<Expectation> ONE = ObjectSchema.of(
-                    "an expectation",
-                    List.of(
-                            ID,
-                            METRIC,
-                            VARIANT,
-                            OVER,
-                            AT_LEAST,
-                            AT_MOST,
-                            IN_AT_LEAST,
-                            IN_AT_MOST,
-                            EQUALS,
-                            TOLERANCE,
-                            UNFINISHED_AT_MOST),
-                    fields -> bind(fields, METRIC))
+                    "an expectation", withStatement(ID, METRIC, VARIANT), fields -> bind(fields, METRIC))
             .checking(fields -> check(fields, METRIC));
 
     private static final Key<String> CLAIMED_METRIC =
@@ -161,34 +150,12 @@ final class ExpectationSchema {
     /** A statement about an attack: an expectation of every variant, or a property of runs. */
     static final SchemaNode<Claim> CLAIM = ObjectSchema.<Claim>of(
                     "a statement about an attack",
-                    List.of(
-                            ID,
-                            PROPERTY,
-                            CLAIMED_METRIC,
-                            OVER,
-                            AT_LEAST,
-                            AT_MOST,
-                            IN_AT_LEAST,
-                            IN_AT_MOST,
-                            EQUALS,
-                            TOLERANCE,
-                            UNFINISHED_AT_MOST),
+                    withStatement(ID, PROPERTY, CLAIMED_METRIC),
                     fields -> fields.isGiven(PROPERTY)
                             ? new Attack.Property(fields.get(PROPERTY))
                             : new Attack.Measured(bind(fields, CLAIMED_METRIC)))
             .withAlternatives(List.of(
-                    new Alternative(
-                            List.of(CLAIMED_METRIC),
-                            List.of(
-                                    ID,
-                                    OVER,
-                                    AT_LEAST,
-                                    AT_MOST,
-                                    IN_AT_LEAST,
-                                    IN_AT_MOST,
-                                    EQUALS,
-                                    TOLERANCE,
-                                    UNFINISHED_AT_MOST)),
+                    new Alternative(List.of(CLAIMED_METRIC), withStatement(ID)),
                     new Alternative(List.of(PROPERTY), List.of())))
             .checking(fields -> {
                 if (!fields.isGiven(PROPERTY)) {
@@ -208,6 +175,23 @@ final class ExpectationSchema {
             });
 
     private ExpectationSchema() {}
+
+    private static List<Key<?>> withStatement(Key<?>... first) {
+        return Stream.concat(Arrays.stream(first), STATEMENT.stream()).toList();
+    }
+
+    /** The share of unfinished cases that is allowed. Where it is not given, resolved scenarios do not have it either. */
+    static Key<Double> unfinishedKey(String description) {
+        return Key.optional(
+                "unfinished_at_most",
+                ProbabilitySchema.share(),
+                String.valueOf(Metric.HARMLESS_UNFINISHED),
+                description);
+    }
+
+    static double unfinishedAtMost(Fields fields, Key<Double> key) {
+        return Objects.requireNonNullElse(fields.find(key), Metric.HARMLESS_UNFINISHED);
+    }
 
     private static void check(Fields fields, Key<String> metric) {
         checkShare(fields);
@@ -310,7 +294,7 @@ final class ExpectationSchema {
                 fields.isGiven(EQUALS) ? target(fields.get(EQUALS), fields.get(TOLERANCE), values) : null,
                 fields.find(OVER) == Over.RATE ? new Share(fields.find(IN_AT_LEAST), fields.find(IN_AT_MOST)) : null,
                 levels.unit(),
-                Objects.requireNonNullElse(fields.find(UNFINISHED_AT_MOST), Metric.HARMLESS_UNFINISHED));
+                unfinishedAtMost(fields, UNFINISHED_AT_MOST));
     }
 
     private static Target target(Equal equal, Margin margin, Iterator<Double> values) {

@@ -4,7 +4,6 @@ import io.omerta.sim.agents.search.SearchMethod;
 import io.omerta.sim.agents.search.SearchSpec;
 import io.omerta.sim.agents.search.SearchSpec.Objective;
 import io.omerta.sim.agents.search.SearchSpec.Setting;
-import io.omerta.sim.record.Metric;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.EitherSchema.Form;
@@ -15,12 +14,10 @@ import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.ObjectSchema.Alternative;
-import io.omerta.sim.schema.ProbabilitySchema;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** Declares searches. */
 final class SearchSchema {
@@ -58,10 +55,7 @@ final class SearchSchema {
             Key.optional("maximize", ExpectationSchema.METRIC_NAME, "minimize", "The metric of which more is better.");
     private static final Key<String> MINIMIZE =
             Key.optional("minimize", ExpectationSchema.METRIC_NAME, "maximize", "The metric of which less is better.");
-    private static final Key<Double> UNFINISHED_AT_MOST = Key.optional(
-            "unfinished_at_most",
-            ProbabilitySchema.share(),
-            String.valueOf(Metric.HARMLESS_UNFINISHED),
+    private static final Key<Double> UNFINISHED_AT_MOST = ExpectationSchema.unfinishedKey(
             "Of a time that is to be short: the share of its cases that may be left out because they did not get there. A try"
                     + " with more is ranked last.");
     private static final SchemaNode<Objective> OBJECTIVE = ObjectSchema.of(
@@ -98,9 +92,7 @@ final class SearchSchema {
         return fields.isGiven(MAXIMIZE)
                 ? new Objective(fields.get(MAXIMIZE), true)
                 : new Objective(
-                        fields.get(MINIMIZE),
-                        false,
-                        Objects.requireNonNullElse(fields.find(UNFINISHED_AT_MOST), Metric.HARMLESS_UNFINISHED));
+                        fields.get(MINIMIZE), false, ExpectationSchema.unfinishedAtMost(fields, UNFINISHED_AT_MOST));
     }
 
     private static void check(Fields fields) {

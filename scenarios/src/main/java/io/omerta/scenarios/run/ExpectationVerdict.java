@@ -110,7 +110,7 @@ final class ExpectationVerdict {
      * has to be within the tolerance.
      */
     private Verdict ofMean(Expectation expectation, String statement, Metric metric, List<ExpectedRange> ranges) {
-        List<ExpectedRange> bounds = withoutTarget(expectation, ranges);
+        List<ExpectedRange> bounds = ExpectedRanges.withoutTarget(expectation, ranges);
         Outcome outcome = ofMean(exactMean(metric), bounds);
         String measured = MeasuredText.mean(metric, bounds);
         TargetDifference difference = difference(expectation, metric);
@@ -119,10 +119,6 @@ final class ExpectationVerdict {
             measured += difference.words(MeasuredText.unit(metric), outcome);
         }
         return verdict(expectation, statement, outcome, measured, -1);
-    }
-
-    private static List<ExpectedRange> withoutTarget(Expectation expectation, List<ExpectedRange> ranges) {
-        return expectation.target() == null ? ranges : ranges.subList(0, ranges.size() - 1);
     }
 
     /** Summed in decimals: a mean that is on its bound must not be rounded to the other side of it. */
@@ -190,7 +186,7 @@ final class ExpectationVerdict {
                     MeasuredText.mean(metric, ranges) + "; too few to say how exact it is",
                     -1);
         }
-        List<ExpectedRange> limits = withoutTarget(expectation, ranges);
+        List<ExpectedRange> limits = ExpectedRanges.withoutTarget(expectation, ranges);
         boolean holds = limits.stream().allMatch(range -> range.holds(mean.low()) && range.holds(mean.high()));
         boolean fails = limits.stream().anyMatch(range -> mean.high() < range.low() || mean.low() > range.high());
         Outcome outcome = holds ? Outcome.HELD : fails ? Outcome.VIOLATED : Outcome.INCONCLUSIVE;
@@ -271,11 +267,7 @@ final class ExpectationVerdict {
                 kind,
                 statement,
                 certain,
-                measured
-                        + (unobserved == 0 || unobserved == all
-                                ? ""
-                                : "; observed in " + (all - unobserved) + " of " + all + " replications")
-                        + unfinished(expectation, isOpen, open),
+                measured + MeasuredText.observedIn(all - unobserved, all) + unfinished(expectation, isOpen, open),
                 named
                         ? "replication " + replications.get(replication).index() + ", seed "
                                 + replications.get(replication).seed()

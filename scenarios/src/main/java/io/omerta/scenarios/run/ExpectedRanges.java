@@ -87,6 +87,11 @@ final class ExpectedRanges {
         return of(expectation, metric, MEAN);
     }
 
+    /** The bounds among the ranges of an expectation. */
+    static List<ExpectedRange> withoutTarget(Expectation expectation, List<ExpectedRange> ranges) {
+        return expectation.target() == null ? ranges : ranges.subList(0, ranges.size() - 1);
+    }
+
     private List<ExpectedRange> of(Expectation expectation, Metric metric, int replication) {
         List<ExpectedRange> ranges = new ArrayList<>();
         if (expectation.atLeast() != null) {
@@ -232,7 +237,7 @@ final class ExpectedRanges {
             return false;
         }
         List<ExpectedRange> ranges = of(expectation, metric, replication);
-        List<ExpectedRange> firm = isTargetOpen ? ranges.subList(0, ranges.size() - 1) : ranges;
+        List<ExpectedRange> firm = isTargetOpen ? withoutTarget(expectation, ranges) : ranges;
         return firm.stream().noneMatch(range -> value > range.high())
                 && !ranges.stream().allMatch(range -> range.holds(value) && range.holds(Double.POSITIVE_INFINITY));
     }

@@ -70,9 +70,7 @@ public final class FigureChecks {
                 words(check.found()) + ": mean " + NumberText.estimate(metric.estimate()) + unit(metric) + " over "
                         + MeasuredText.replications(values.length)
                         + (found == Classification.CONTRADICTED ? MeasuredText.ifAllEqual(metric.estimate()) : "")
-                        + (values.length == all || values.length == 0
-                                ? ""
-                                : "; observed in " + values.length + " of " + all + " replications")
+                        + MeasuredText.observedIn(values.length, all)
                         + MeasuredText.unfinished(metric, Metric.HARMLESS_UNFINISHED),
                 "",
                 "");

@@ -45,6 +45,11 @@ final class MeasuredText {
                 : "";
     }
 
+    /** What follows a value that some replications alone have; else "". */
+    static String observedIn(int observed, int all) {
+        return observed == 0 || observed == all ? "" : "; observed in " + observed + " of " + all + " replications";
+    }
+
     /** What follows a value that leaves out more than a share of its cases; else "". */
     static String unfinished(Metric metric, double harmless) {
         return metric.estimate().count() > 0 && metric.meanUnfinished() > harmless

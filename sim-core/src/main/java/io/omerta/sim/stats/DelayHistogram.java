@@ -24,6 +24,11 @@ public final class DelayHistogram {
     private long minimumNanos = Long.MAX_VALUE;
     private long maximumNanos = Long.MIN_VALUE;
 
+    /** An empty histogram that resolves every delay. */
+    public DelayHistogram() {
+        this(Long.MAX_VALUE);
+    }
+
     /**
      * An empty histogram.
      *

@@ -1,6 +1,5 @@
 package io.omerta.sim.network.gossipsub;
 
-import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.gossipsub.RecentMessages.Seen;
@@ -50,7 +49,7 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
     private final int want;
     private final int heartbeat;
     private final Tally hops = new Tally();
-    private final DelayHistogram delays = new DelayHistogram(EventKernel.MAX_TIME_NANOS);
+    private final DelayHistogram delays = new DelayHistogram();
     private final double[] byHops = new double[MOST_HOPS + 1];
     private long duplicates;
     private long repaired;

@@ -4,7 +4,6 @@ import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.wire.Value;
-import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.stats.DelayHistogram;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.stats.Tally;
@@ -16,12 +15,10 @@ import java.util.TreeSet;
 
 /** What is counted of sessions. */
 final class Marks {
-    private static final long BOUND_NANOS = EventKernel.MAX_TIME_NANOS;
-
     /** Of one count. */
     private static final class Tallies {
         private long messages;
-        private DelayHistogram after = new DelayHistogram(BOUND_NANOS);
+        private DelayHistogram after = new DelayHistogram();
         private final Tally stays = new Tally();
         private final Tally values = new Tally();
     }
@@ -35,7 +32,7 @@ final class Marks {
     private long sessions;
     private long missed;
     private long sent;
-    private DelayHistogram lengths = new DelayHistogram(BOUND_NANOS);
+    private DelayHistogram lengths = new DelayHistogram();
 
     Marks(List<Count> counts) {
         this.counts = counts;
@@ -59,7 +56,7 @@ final class Marks {
         sessions = 0;
         missed = 0;
         sent = 0;
-        lengths = new DelayHistogram(BOUND_NANOS);
+        lengths = new DelayHistogram();
         tallies.clear();
         counts.forEach(count -> tallies.add(new Tallies()));
     }

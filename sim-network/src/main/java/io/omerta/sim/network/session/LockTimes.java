@@ -3,7 +3,6 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.session.check.Interest;
 import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.network.session.check.StepWatcher;
@@ -18,7 +17,7 @@ final class LockTimes implements StepWatcher {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Map<Hash, Long> askedNanos = new LinkedHashMap<>();
-    private final DelayHistogram delays = new DelayHistogram(EventKernel.MAX_TIME_NANOS);
+    private final DelayHistogram delays = new DelayHistogram();
     private long asked;
 
     @Override

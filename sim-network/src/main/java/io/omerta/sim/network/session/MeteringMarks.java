@@ -9,7 +9,6 @@ import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
-import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.stats.DelayHistogram;
 import io.omerta.sim.stats.Observation;
@@ -65,7 +64,7 @@ final class MeteringMarks implements SessionListener {
     private final IntPredicate serves;
     private final Map<Hash, Metered> sessions = new TreeMap<>();
 
-    private final DelayHistogram firstSeconds = new DelayHistogram(EventKernel.MAX_TIME_NANOS);
+    private final DelayHistogram firstSeconds = new DelayHistogram();
 
     /**
      * @param honest whether a node keeps to the protocol
@@ -82,8 +81,9 @@ final class MeteringMarks implements SessionListener {
         switch (key.transaction() + "." + key.role()) {
             case "00@2.Consumer" -> {
                 if (input instanceof MachineInput.Triggered) {
-                    session(key).askedNanos = Math.max(session(key).askedNanos, timeNanos);
-                    session(key).isAskedHonestly = honest.test(node);
+                    Metered session = session(key);
+                    session.askedNanos = Math.max(session.askedNanos, timeNanos);
+                    session.isAskedHonestly = honest.test(node);
                 }
             }
             case "01@2.Provider" -> ofProvider(timeNanos, node, key, state, outcome.next());

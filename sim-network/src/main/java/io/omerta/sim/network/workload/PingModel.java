@@ -1,6 +1,5 @@
 package io.omerta.sim.network.workload;
 
-import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.DropReason;
 import io.omerta.sim.network.MessageHandler;
 import io.omerta.sim.network.Network;
@@ -21,15 +20,13 @@ import org.jspecify.annotations.Nullable;
  * arrives with its first copy, and is dropped if both are.
  */
 final class PingModel implements Workload, NodeLifecycle, MessageHandler {
-    private static final long DELAY_BOUND_NANOS = EventKernel.MAX_TIME_NANOS;
-
     private final WorkloadSpec.Ping spec;
     private final Network network;
     private final PeerChoice peers;
     private final RandomStream[] streams;
     private final int ping;
     private final int timer;
-    private DelayHistogram delays = new DelayHistogram(DELAY_BOUND_NANOS);
+    private DelayHistogram delays = new DelayHistogram();
     private long sent;
     private long delivered;
     private long dropped;
@@ -97,7 +94,7 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
 
     @Override
     public void warmUpEnded() {
-        delays = new DelayHistogram(DELAY_BOUND_NANOS);
+        delays = new DelayHistogram();
         sent = 0;
         delivered = 0;
         dropped = 0;
