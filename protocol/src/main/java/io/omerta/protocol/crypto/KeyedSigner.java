@@ -46,10 +46,14 @@ final class KeyedSigner implements Signer {
         long v2 = key0 ^ 0x6c7967656e657261L;
         long v3 = key1 ^ 0x7465646279746573L;
         long first = 0;
+        long word = hash.word(0);
+        long next = hash.word(1);
+        long third = hash.word(2);
+        long fourth = hash.word(3);
         // Two rounds a pass, so that the state stays in registers: four words, the length, then two passes for each
-        // half of the result.
+        // half of the result. The rounds are written out, as simulations run without the unrolling of loops.
         for (int pass = 0; pass < 9; pass++) {
-            long word = pass < 4 ? hash.word(pass) : pass == 4 ? (long) Hash.BYTES << 56 : 0;
+
             if (pass == 5) {
                 v2 ^= 0xee;
             } else if (pass == 7) {
@@ -57,19 +61,32 @@ final class KeyedSigner implements Signer {
                 v1 ^= 0xdd;
             }
             v3 ^= word;
-            for (int round = 0; round < 2; round++) {
-                v0 += v1;
-                v2 += v3;
-                v1 = Long.rotateLeft(v1, 13) ^ v0;
-                v3 = Long.rotateLeft(v3, 16) ^ v2;
-                v0 = Long.rotateLeft(v0, 32);
-                v2 += v1;
-                v0 += v3;
-                v1 = Long.rotateLeft(v1, 17) ^ v2;
-                v3 = Long.rotateLeft(v3, 21) ^ v0;
-                v2 = Long.rotateLeft(v2, 32);
-            }
+            v0 += v1;
+            v2 += v3;
+            v1 = Long.rotateLeft(v1, 13) ^ v0;
+            v3 = Long.rotateLeft(v3, 16) ^ v2;
+            v0 = Long.rotateLeft(v0, 32);
+            v2 += v1;
+            v0 += v3;
+            v1 = Long.rotateLeft(v1, 17) ^ v2;
+            v3 = Long.rotateLeft(v3, 21) ^ v0;
+            v2 = Long.rotateLeft(v2, 32);
+
+            v0 += v1;
+            v2 += v3;
+            v1 = Long.rotateLeft(v1, 13) ^ v0;
+            v3 = Long.rotateLeft(v3, 16) ^ v2;
+            v0 = Long.rotateLeft(v0, 32);
+            v2 += v1;
+            v0 += v3;
+            v1 = Long.rotateLeft(v1, 17) ^ v2;
+            v3 = Long.rotateLeft(v3, 21) ^ v0;
+            v2 = Long.rotateLeft(v2, 32);
             v0 ^= word;
+            word = next;
+            next = third;
+            third = fourth;
+            fourth = pass == 0 ? (long) Hash.BYTES << 56 : 0;
         }
         return stretched(first, v0 ^ v1 ^ v2 ^ v3, claimed);
     }

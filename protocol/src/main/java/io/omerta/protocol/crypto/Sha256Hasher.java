@@ -16,7 +16,18 @@ public final class Sha256Hasher implements Hasher {
     /** The platform's, which uses the processor's instructions for it. */
     private final MessageDigest digest = newDigest();
 
+    /** Never used but to be copied, which takes far less than to ask the providers. */
+    private static final MessageDigest UNUSED = provided();
+
     static MessageDigest newDigest() {
+        try {
+            return (MessageDigest) UNUSED.clone();
+        } catch (CloneNotSupportedException ofAnotherProvider) {
+            return provided();
+        }
+    }
+
+    private static MessageDigest provided() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

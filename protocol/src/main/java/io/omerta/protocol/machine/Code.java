@@ -22,6 +22,14 @@ import org.objectweb.asm.commons.InstructionAdapter;
  * interpret it. Numbers and truth values stay on the JVM's stack unboxed, and the locals of functions and lambdas are the JVM's.
  */
 final class Code {
+    /** Reflection would copy them all for each call that is written. */
+    private static final ClassValue<Method[]> METHODS = new ClassValue<>() {
+        @Override
+        protected Method[] computeValue(Class<?> type) {
+            return type.getDeclaredMethods();
+        }
+    };
+
     private final GeneratedClass owner;
     private final InstructionAdapter method;
     private final int frame;
@@ -212,14 +220,13 @@ final class Code {
     }
 
     Code isAbsent() {
-        method.instanceOf(Type.getType(Value.Absent.class));
-        return this;
+        return call(Node.class, "isAbsent");
     }
 
     /** Calls the one method of that name which a class declares. */
     Code call(Class<?> type, String name) {
         Method found = null;
-        for (Method declared : type.getDeclaredMethods()) {
+        for (Method declared : METHODS.get(type)) {
             if (declared.getName().equals(name)
                     && !declared.isBridge()
                     && !Modifier.isPrivate(declared.getModifiers())) {

@@ -90,7 +90,7 @@ abstract class CompositeNode extends Node {
         }
 
         Value field(Value value, int place) {
-            if (value instanceof Value.Absent) {
+            if (isAbsent(value)) {
                 throw isMissing(place);
             }
             return value;

@@ -37,10 +37,10 @@ final class GeneratedClass {
     private static final String ROUTINE = Type.getInternalName(Tiered.Routine.class);
 
     private final ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_FRAMES) {
-        /** Only values of different classes ever meet, and the verifier takes any object for an interface. */
+        /** Only values of different classes ever meet. */
         @Override
         protected String getCommonSuperClass(String one, String other) {
-            return Type.getInternalName(Object.class);
+            return Type.getInternalName(Value.class);
         }
     };
 

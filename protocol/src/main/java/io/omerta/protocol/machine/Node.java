@@ -67,8 +67,14 @@ abstract class Node {
         throw at.isNull();
     }
 
+    /** Without reading it, which would mostly mean to wait for memory. */
+    @SuppressWarnings("ReferenceEquality")
+    static boolean isAbsent(Value value) {
+        return value == Value.Absent.INSTANCE;
+    }
+
     static Value required(Value value, Node at) {
-        if (value instanceof Value.Absent) {
+        if (isAbsent(value)) {
             throw at.isNull();
         }
         return value;

@@ -23,19 +23,20 @@ public final class ByteString extends Octets {
     private int hash;
 
     ByteString(byte[] owned) {
+        super(owned.length);
         boolean isLong = owned.length >= LONG_BYTES;
         this.few = isLong ? EMPTY.few : owned;
         this.pieces = isLong ? new Pieces(owned) : null;
     }
 
     private ByteString(Pieces pieces) {
+        super(pieces.length);
         this.few = EMPTY.few;
         this.pieces = pieces;
     }
 
     /** @throws IllegalArgumentException if there are too many for {@link Limits} */
     public static ByteString of(byte[] bytes) {
-        Limits.requireSize(1L + Tag.lengthBytes(bytes.length) + bytes.length);
         return new ByteString(bytes.clone());
     }
 
@@ -45,7 +46,6 @@ public final class ByteString extends Octets {
      * @param bytes owned by this value from now on
      */
     public static ByteString ofOwned(byte[] bytes) {
-        Limits.requireSize(1L + Tag.lengthBytes(bytes.length) + bytes.length);
         return new ByteString(bytes);
     }
 
@@ -59,7 +59,6 @@ public final class ByteString extends Octets {
      */
     public ByteString spliced(int cut, byte[] before, byte[] after) {
         Pieces joined = (pieces == null ? new Pieces(few) : pieces).spliced(cut, before, after);
-        Limits.requireSize(1L + Tag.lengthBytes(joined.length) + joined.length);
         return joined.length < LONG_BYTES ? new ByteString(joined.whole()) : new ByteString(joined);
     }
 
@@ -90,16 +89,6 @@ public final class ByteString extends Octets {
     @Override
     public boolean contentEquals(byte[] bytes) {
         return length() == bytes.length && Arrays.equals(octets(), bytes);
-    }
-
-    @Override
-    public Kind kind() {
-        return Kind.BYTES;
-    }
-
-    @Override
-    public int encodedBytes() {
-        return encodedBytes(length());
     }
 
     /** Length of the canonical encoding of so many bytes. */

@@ -7,11 +7,11 @@ public final class Hash extends Words {
     public static final int BYTES = 32;
 
     Hash(byte[] bytes, int at) {
-        super(bytes, at);
+        super(Kind.HASH, BYTES, bytes, at);
     }
 
     private Hash(long w0, long w1, long w2, long w3) {
-        super(w0, w1, w2, w3);
+        super(Kind.HASH, BYTES, w0, w1, w2, w3);
     }
 
     /** @throws IllegalArgumentException if there are not exactly {@link #BYTES} bytes */
@@ -31,11 +31,6 @@ public final class Hash extends Words {
     /** @throws IllegalArgumentException if the text is not exactly {@link #BYTES} pairs of hexadecimal digits */
     public static Hash ofHex(String hex) {
         return of(HexFormat.of().parseHex(hex));
-    }
-
-    @Override
-    public Kind kind() {
-        return Kind.HASH;
     }
 
     @Override

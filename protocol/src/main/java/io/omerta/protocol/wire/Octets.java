@@ -4,8 +4,16 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /** A value that is a string of bytes: of any length, or of the fixed one of its kind. */
-public abstract sealed class Octets implements Value permits ByteString, Words {
-    Octets() {}
+public abstract sealed class Octets extends Value permits ByteString, Words {
+    /** Of a fixed length. */
+    Octets(Kind kind, int length) {
+        super(kind, 1 + length);
+    }
+
+    /** @throws IllegalArgumentException if so many bytes are too many for {@link Limits} */
+    Octets(int length) {
+        super(Kind.BYTES, 1L + Tag.lengthBytes(length) + length, 0);
+    }
 
     /** Length in bytes. */
     public abstract int length();

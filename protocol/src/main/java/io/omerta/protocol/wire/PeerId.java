@@ -7,7 +7,7 @@ public final class PeerId extends Words {
     public static final int BYTES = 32;
 
     PeerId(byte[] bytes, int at) {
-        super(bytes, at);
+        super(Kind.PEER_ID, BYTES, bytes, at);
     }
 
     /** @throws IllegalArgumentException if there are not exactly {@link #BYTES} bytes */
@@ -18,11 +18,6 @@ public final class PeerId extends Words {
     /** @throws IllegalArgumentException if the text is not exactly {@link #BYTES} pairs of hexadecimal digits */
     public static PeerId ofHex(String hex) {
         return of(HexFormat.of().parseHex(hex));
-    }
-
-    @Override
-    public Kind kind() {
-        return Kind.PEER_ID;
     }
 
     @Override

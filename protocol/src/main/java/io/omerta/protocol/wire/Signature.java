@@ -13,7 +13,7 @@ public final class Signature extends Words {
     final long w7;
 
     Signature(byte[] bytes, int at) {
-        super(bytes, at);
+        super(Kind.SIGNATURE, BYTES, bytes, at);
         this.w4 = read(bytes, at + 32);
         this.w5 = read(bytes, at + 40);
         this.w6 = read(bytes, at + 48);
@@ -22,7 +22,7 @@ public final class Signature extends Words {
 
     /** The signature whose bytes are those of eight words, least significant byte first. */
     public Signature(long w0, long w1, long w2, long w3, long w4, long w5, long w6, long w7) {
-        super(w0, w1, w2, w3);
+        super(Kind.SIGNATURE, BYTES, w0, w1, w2, w3);
         this.w4 = w4;
         this.w5 = w5;
         this.w6 = w6;
@@ -37,11 +37,6 @@ public final class Signature extends Words {
     /** @throws IllegalArgumentException if the text is not exactly {@link #BYTES} pairs of hexadecimal digits */
     public static Signature ofHex(String hex) {
         return of(HexFormat.of().parseHex(hex));
-    }
-
-    @Override
-    public Kind kind() {
-        return Kind.SIGNATURE;
     }
 
     /** Whether it is the signature of these words. */

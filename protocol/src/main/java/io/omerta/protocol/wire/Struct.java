@@ -7,34 +7,29 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** An instance of a struct, message or block: values for the fields of a shape. */
-public final class Struct implements Value {
+public final class Struct extends Value {
     private final StructShape shape;
     final Value[] values;
-    private final int encodedBytes;
-    private final int depth;
 
     /** A type that it was found to be of: votes and results go into message after message. */
     TypeDescriptor.@Nullable StructOf checkedAs;
 
     /** @param values one for each field; owned by this value from now on */
     Struct(StructShape shape, Value[] values) {
+        super(Kind.STRUCT, shape.encodedBytes(), values);
         if (values.length != shape.fields.length) {
             throw new IllegalArgumentException(shape.name() + " has " + shape.fields.length + " fields, but "
                     + values.length + " values were given");
         }
-        long extent = Extent.of(values);
         this.shape = shape;
         this.values = values;
-        this.encodedBytes = Limits.requireSize(shape.encodedBytes() + Extent.bytes(extent));
-        this.depth = Limits.requireDepth(1 + Extent.depth(extent));
     }
 
     /** A struct that was read, and is thus known to be within the limits; see {@link #encodedBytes} and {@link #depth}. */
     Struct(StructShape shape, Value[] values, int encodedBytes, int depth) {
+        super(Kind.STRUCT, encodedBytes, depth);
         this.shape = shape;
         this.values = values;
-        this.encodedBytes = encodedBytes;
-        this.depth = depth;
     }
 
     /**
@@ -105,27 +100,12 @@ public final class Struct implements Value {
     }
 
     @Override
-    public Kind kind() {
-        return Kind.STRUCT;
-    }
-
-    @Override
-    public int encodedBytes() {
-        return encodedBytes;
-    }
-
-    @Override
-    public int depth() {
-        return depth;
-    }
-
-    @Override
     public boolean equals(Object other) {
         return this == other
                 || (other instanceof Struct that
-                        && encodedBytes == that.encodedBytes
+                        && encodedBytes() == that.encodedBytes()
                         && shape.equals(that.shape)
-                        && Arrays.equals(values, that.values));
+                        && areAllEqual(values, that.values));
     }
 
     @Override

@@ -16,7 +16,14 @@ public final class StructuralHash {
     static final int LANES_BYTES = 4 * Long.BYTES;
     private static final int CHARS_PER_WORD = 4;
 
+    /** The kinds from this to that are {@link Words}. */
+    private static final int HASH = Kind.HASH.ordinal();
+
+    private static final int SIGNATURE = Kind.SIGNATURE.ordinal();
+    private static final int STRUCT = Kind.STRUCT.ordinal();
+
     private final long[] lanes = new long[4];
+    private final Value[] single = new Value[1];
     private long h1;
     private long h2;
     private long words;
@@ -69,46 +76,82 @@ public final class StructuralHash {
 
     /** Adds a value: its kind, its length where that varies, its content. */
     public StructuralHash add(Value value) {
-        if (value instanceof Signature s) {
-            add(Kind.SIGNATURE.ordinal());
-            addFour(
-                    lane(lane(C1, s.w0), s.w4),
-                    lane(lane(C2, s.w1), s.w5),
-                    lane(lane(~C1, s.w2), s.w6),
-                    lane(lane(~C2, s.w3), s.w7));
-        } else if (value instanceof Words w) {
-            add((w instanceof Hash ? Kind.HASH : Kind.PEER_ID).ordinal());
-            addFour(w.w0, w.w1, w.w2, w.w3);
-        } else if (value instanceof Value.Int number) {
-            add(Kind.INT.ordinal()).add(number.value());
-        } else if (value instanceof Value.Timestamp time) {
-            add(Kind.TIMESTAMP.ordinal()).add(time.millis());
-        } else if (value instanceof Struct struct) {
-            addStruct(struct.shape(), struct.values);
-        } else if (value instanceof ValueList list) {
-            add(Kind.LIST.ordinal()).addAll(list.elements);
-        } else if (value instanceof ByteString bytes) {
-            addBytes(bytes);
-        } else if (value instanceof Text text) {
-            add(Kind.TEXT.ordinal()).addText(text.text());
-        } else if (value instanceof Value.Bool bool) {
-            add(Kind.BOOL.ordinal()).add(bool.value() ? 1 : 0);
-        } else if (value instanceof Value.EnumMember member) {
-            add(Kind.ENUM_MEMBER.ordinal()).addText(member.name());
-        } else if (value instanceof Value.Fixed fraction) {
-            add(Kind.FIXED.ordinal()).add(fraction.micros());
-        } else if (value instanceof ValueMap map) {
-            add(Kind.MAP.ordinal()).addAll(map.keys);
-            addAll(map.values);
+        if (value.depth() > 0) {
+            add(value.kindNumber()).addContent(value);
         } else {
-            add(Kind.ABSENT.ordinal());
+            single[0] = value;
+            addEach(single, 1);
         }
         return this;
     }
 
+    /** One loop for the frequent kinds, so that the halves stay in registers from one value to the next. */
+    private void addEach(Value[] values, int count) {
+        long a = h1;
+        long b = h2;
+        for (int i = 0; i < count; i++) {
+            Value value = values[i];
+            int kind = value.kindNumber();
+            a = first(a, kind);
+            b = second(b, kind);
+            if (kind >= HASH && kind <= SIGNATURE) {
+                Words four = (Words) value;
+                long w0 = four.w0;
+                long w1 = four.w1;
+                long w2 = four.w2;
+                long w3 = four.w3;
+                if (four instanceof Signature eight) {
+                    w0 = lane(lane(C1, w0), eight.w4);
+                    w1 = lane(lane(C2, w1), eight.w5);
+                    w2 = lane(lane(~C1, w2), eight.w6);
+                    w3 = lane(lane(~C2, w3), eight.w7);
+                }
+                a = first(first(first(first(a, w0), w1), w2), w3);
+                b = second(second(second(second(b, w0), w1), w2), w3);
+                words += 4;
+            } else if (value instanceof Value.Int || value instanceof Value.Timestamp) {
+                long number = value instanceof Value.Int whole ? whole.value() : ((Value.Timestamp) value).millis();
+                a = first(a, number);
+                b = second(b, number);
+                words++;
+            } else {
+                h1 = a;
+                h2 = b;
+                addContent(value);
+                a = h1;
+                b = h2;
+            }
+        }
+        h1 = a;
+        h2 = b;
+        words += count;
+    }
+
+    /** Of the other kinds; that which is absent has none. */
+    private void addContent(Value value) {
+        if (value instanceof Struct struct) {
+            add(struct.shape().namesHash()).addAll(struct.values);
+        } else if (value instanceof ValueList list) {
+            addAll(list.elements);
+        } else if (value instanceof ByteString bytes) {
+            addBytes(bytes);
+        } else if (value instanceof Text text) {
+            addText(text.text());
+        } else if (value instanceof Value.Bool bool) {
+            add(bool.value() ? 1 : 0);
+        } else if (value instanceof Value.EnumMember member) {
+            addText(member.name());
+        } else if (value instanceof Value.Fixed fraction) {
+            add(fraction.micros());
+        } else if (value instanceof ValueMap map) {
+            addAll(map.keys);
+            addAll(map.values);
+        }
+    }
+
     /** Adds what {@link #add(Value)} would for the struct of a shape and the first values, one for each of its fields. */
     public StructuralHash addStruct(StructShape shape, Value[] values) {
-        add(Kind.STRUCT.ordinal()).add(shape.namesHash()).addFirst(values, shape.fields.length);
+        add(STRUCT).add(shape.namesHash()).addFirst(values, shape.fields.length);
         return this;
     }
 
@@ -120,10 +163,10 @@ public final class StructuralHash {
     private void addBytes(ByteString bytes) {
         Pieces pieces = bytes.pieces;
         if (pieces == null) {
-            addByteString(bytes.octets(), 0, bytes.length());
+            add(bytes.octets(), 0, bytes.length());
         } else {
             byte[] rest = pieces.range(pieces.length & -LANES_BYTES, pieces.length);
-            add(Kind.BYTES.ordinal()).add(pieces.length).addLong(rest, 0, rest.length, pieces.lanes());
+            add(pieces.length).addLong(rest, 0, rest.length, pieces.lanes());
         }
     }
 
@@ -151,9 +194,7 @@ public final class StructuralHash {
 
     private void addFirst(Value[] values, int count) {
         add(count);
-        for (int i = 0; i < count; i++) {
-            add(values[i]);
-        }
+        addEach(values, count);
     }
 
     /**

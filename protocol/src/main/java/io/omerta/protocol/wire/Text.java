@@ -6,18 +6,18 @@ import java.util.Locale;
  * A text of Unicode scalar values. Texts are compared as they stand, without normalisation: two spellings of a letter are
  * two texts.
  */
-public final class Text implements Value {
+public final class Text extends Value {
     private final String text;
     private final int utf8Bytes;
 
     /** @throws IllegalArgumentException if the text has an unpaired surrogate or is too long for {@link Limits} */
     public Text(String text) {
         this(text, Limits.requireSize(Utf8.length(text)));
-        Limits.requireSize(encodedBytes());
     }
 
-    /** A text known to be well-formed and within the limits. */
+    /** A text known to be well-formed. */
     Text(String text, int utf8Bytes) {
+        super(Kind.TEXT, 1L + Tag.lengthBytes(utf8Bytes) + utf8Bytes, 0);
         this.text = text;
         this.utf8Bytes = utf8Bytes;
     }
@@ -29,16 +29,6 @@ public final class Text implements Value {
     /** Length in UTF-8. */
     public int utf8Bytes() {
         return utf8Bytes;
-    }
-
-    @Override
-    public Kind kind() {
-        return Kind.TEXT;
-    }
-
-    @Override
-    public int encodedBytes() {
-        return 1 + Tag.lengthBytes(utf8Bytes) + utf8Bytes;
     }
 
     @Override

@@ -29,7 +29,7 @@ final class TypeCheck {
     }
 
     private static @Nullable Mismatch primitive(TypeDescriptor.Primitive type, Value value) {
-        if (!type.kind().includes(value)) {
+        if (type.kind() != value.kind()) {
             return mismatch(type, value);
         }
         if (type == TypeDescriptor.Primitive.UINT && ((Value.Int) value).value() < 0) {

@@ -28,7 +28,12 @@ public final class TypedCodec {
     }
 
     /** The first place where a value is not of the type, or null if it is. */
+    @SuppressWarnings("ReferenceEquality") // an equal type is merely checked again
     public @Nullable Mismatch check(Value value) {
+        return value instanceof Struct struct && struct.checkedAs == type ? null : checkParts(value);
+    }
+
+    private @Nullable Mismatch checkParts(Value value) {
         Mismatch mismatch = TypeCheck.check(type, value);
         return mismatch == null ? null : mismatch.within(root);
     }

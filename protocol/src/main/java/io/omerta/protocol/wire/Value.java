@@ -9,7 +9,7 @@ package io.omerta.protocol.wire;
  *
  * <p>{@code toString} gives the notation of the test vectors.
  */
-public sealed interface Value extends Comparable<Value>
+public abstract sealed class Value implements Comparable<Value>
         permits Value.Absent,
                 Value.Bool,
                 Value.Int,
@@ -21,41 +21,119 @@ public sealed interface Value extends Comparable<Value>
                 ValueList,
                 ValueMap,
                 Struct {
-    Kind kind();
+    private static final Kind[] KINDS = Kind.values();
+    private static final int KIND_BITS = 4;
+    private static final int DEPTH_BITS = 7;
+
+    /** Encoded length, depth and kind, in the word that the JVM leaves free after the header of most objects. */
+    private final int extent;
+
+    /** @throws IllegalArgumentException if it would exceed {@link Limits} */
+    Value(Kind kind, long encodedBytes, int depth) {
+        this(extent(kind, Limits.requireSize(encodedBytes), Limits.requireDepth(depth)));
+    }
+
+    /**
+     * One that consists of others.
+     *
+     * @param ownBytes of the encoding, beside those of the parts
+     * @throws IllegalArgumentException if it would exceed {@link Limits}
+     */
+    Value(Kind kind, int ownBytes, Value[] parts) {
+        long bytes = ownBytes;
+        int deepest = 0;
+        for (Value part : parts) {
+            bytes += part.encodedBytes();
+            deepest = Math.max(deepest, part.depth());
+        }
+        this.extent = extent(kind, Limits.requireSize(bytes), Limits.requireDepth(1 + deepest));
+    }
+
+    /** A scalar of a few bytes. */
+    Value(Kind kind, int encodedBytes) {
+        this(extent(kind, encodedBytes, 0));
+    }
+
+    private Value(int extent) {
+        this.extent = extent;
+    }
+
+    private static int extent(Kind kind, int encodedBytes, int depth) {
+        return (encodedBytes << DEPTH_BITS | depth) << KIND_BITS | kind.ordinal();
+    }
+
+    public final Kind kind() {
+        return KINDS[kindNumber()];
+    }
+
+    /** The ordinal of its kind. */
+    final int kindNumber() {
+        return extent & ((1 << KIND_BITS) - 1);
+    }
 
     /** Length of the canonical encoding in bytes. */
-    int encodedBytes();
+    public final int encodedBytes() {
+        return extent >>> (DEPTH_BITS + KIND_BITS);
+    }
 
     /** Levels of lists, maps and structs: 0 for a scalar, 1 for a list of scalars or an empty list. */
-    default int depth() {
-        return 0;
+    public final int depth() {
+        return (extent >>> KIND_BITS) & ((1 << DEPTH_BITS) - 1);
     }
 
     /** The order of the canonical encodings, compared as unsigned bytes. */
     @Override
-    default int compareTo(Value other) {
-        return CanonicalOrder.compare(this, other);
+    public final int compareTo(Value other) {
+        return extent == other.extent && this instanceof Words words
+                ? words.order((Words) other)
+                : CanonicalOrder.compare(this, other);
     }
 
-    /** Like {@code equals}, but with no call through the interface for what is compared most. */
-    static boolean areEqual(Value one, Value other) {
-        return one == other
-                || (one.getClass() == other.getClass()
-                        && (one instanceof PeerId peer ? peer.equals(other) : one.equals(other)));
+    /** Like {@code equals}, but with no virtual call for what is compared most. */
+    @SuppressWarnings("ReferenceEquality")
+    public static boolean areEqual(Value one, Value other) {
+        return one == other || areAlike(one, other);
+    }
+
+    private static boolean areAlike(Value one, Value other) {
+        if (one.extent != other.extent) {
+            return false;
+        }
+        return one instanceof Words words
+                ? words.beginsLike((Words) other) && (!(one instanceof Signature signature) || signature.equals(other))
+                : one.equals(other);
+    }
+
+    /** Whether two arrays have equal values in each place. */
+    public static boolean areAllEqual(Value[] some, Value[] others) {
+        if (some.length != others.length) {
+            return false;
+        }
+        for (int i = 0; i < some.length; i++) {
+            if (!areEqual(some[i], others[i])) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The value that is not there, {@code null} in protocol sources. */
-    record Absent() implements Value {
+    public static final class Absent extends Value {
+        /** The only one. */
         public static final Absent INSTANCE = new Absent();
 
-        @Override
-        public Kind kind() {
-            return Kind.ABSENT;
+        private Absent() {
+            super(Kind.ABSENT, 1);
         }
 
         @Override
-        public int encodedBytes() {
-            return 1;
+        public boolean equals(Object other) {
+            return other instanceof Absent;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
         }
 
         @Override
@@ -64,18 +142,29 @@ public sealed interface Value extends Comparable<Value>
         }
     }
 
-    record Bool(boolean value) implements Value {
+    public static final class Bool extends Value {
         public static final Bool FALSE = new Bool(false);
         public static final Bool TRUE = new Bool(true);
 
-        @Override
-        public Kind kind() {
-            return Kind.BOOL;
+        private final boolean value;
+
+        public Bool(boolean value) {
+            super(Kind.BOOL, 1);
+            this.value = value;
+        }
+
+        public boolean value() {
+            return value;
         }
 
         @Override
-        public int encodedBytes() {
-            return 1;
+        public boolean equals(Object other) {
+            return other instanceof Bool that && value == that.value;
+        }
+
+        @Override
+        public int hashCode() {
+            return Boolean.hashCode(value);
         }
 
         @Override
@@ -88,15 +177,26 @@ public sealed interface Value extends Comparable<Value>
      * An integer of 64 bits, signed. The protocol type {@code uint} is the half from 0 upwards: a literal then has the
      * same encoding, and the same hash, whichever of the two types it is given, and no arithmetic is unsigned.
      */
-    record Int(long value) implements Value {
-        @Override
-        public Kind kind() {
-            return Kind.INT;
+    public static final class Int extends Value {
+        private final long value;
+
+        public Int(long value) {
+            super(Kind.INT, 1 + Tag.magnitudeBytes(value));
+            this.value = value;
+        }
+
+        public long value() {
+            return value;
         }
 
         @Override
-        public int encodedBytes() {
-            return 1 + Tag.magnitudeBytes(value);
+        public boolean equals(Object other) {
+            return other instanceof Int that && value == that.value;
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(value);
         }
 
         @Override
@@ -106,15 +206,26 @@ public sealed interface Value extends Comparable<Value>
     }
 
     /** An amount of money or another exact fraction, in millionths. */
-    record Fixed(long micros) implements Value {
-        @Override
-        public Kind kind() {
-            return Kind.FIXED;
+    public static final class Fixed extends Value {
+        private final long micros;
+
+        public Fixed(long micros) {
+            super(Kind.FIXED, 1 + Tag.magnitudeBytes(micros));
+            this.micros = micros;
+        }
+
+        public long micros() {
+            return micros;
         }
 
         @Override
-        public int encodedBytes() {
-            return 1 + Tag.magnitudeBytes(micros);
+        public boolean equals(Object other) {
+            return other instanceof Fixed that && micros == that.micros;
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(micros);
         }
 
         @Override
@@ -127,21 +238,29 @@ public sealed interface Value extends Comparable<Value>
     }
 
     /** A time in milliseconds since the epoch of the host's clock, at least 0. */
-    record Timestamp(long millis) implements Value {
-        public Timestamp {
+    public static final class Timestamp extends Value {
+        private final long millis;
+
+        public Timestamp(long millis) {
+            super(Kind.TIMESTAMP, 1 + Tag.magnitudeBytes(millis));
             if (millis < 0) {
                 throw new IllegalArgumentException("a timestamp is at least 0 ms, but was " + millis);
             }
+            this.millis = millis;
+        }
+
+        public long millis() {
+            return millis;
         }
 
         @Override
-        public Kind kind() {
-            return Kind.TIMESTAMP;
+        public boolean equals(Object other) {
+            return other instanceof Timestamp that && millis == that.millis;
         }
 
         @Override
-        public int encodedBytes() {
-            return 1 + Tag.magnitudeBytes(millis);
+        public int hashCode() {
+            return Long.hashCode(millis);
         }
 
         @Override
@@ -150,24 +269,29 @@ public sealed interface Value extends Comparable<Value>
         }
     }
 
-    /**
-     * A member of an enum, known by its name alone: which enum it belongs to is a matter of the declared type.
-     *
-     * @param name an identifier, see {@link Names}
-     */
-    record EnumMember(String name) implements Value {
-        public EnumMember {
+    /** A member of an enum, known by its name alone: which enum it belongs to is a matter of the declared type. */
+    public static final class EnumMember extends Value {
+        private final String name;
+
+        /** @param name an identifier, see {@link Names} */
+        public EnumMember(String name) {
+            super(Kind.ENUM_MEMBER, 1 + Tag.lengthBytes(name.length()) + name.length());
             Names.require("enum member", name);
+            this.name = name;
+        }
+
+        public String name() {
+            return name;
         }
 
         @Override
-        public Kind kind() {
-            return Kind.ENUM_MEMBER;
+        public boolean equals(Object other) {
+            return other instanceof EnumMember that && name.equals(that.name);
         }
 
         @Override
-        public int encodedBytes() {
-            return 1 + Tag.lengthBytes(name.length()) + name.length();
+        public int hashCode() {
+            return name.hashCode();
         }
 
         @Override

@@ -8,26 +8,21 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Values in an order; they need not be of one kind. */
-public final class ValueList implements Value {
+public final class ValueList extends Value {
     public static final ValueList EMPTY = new ValueList(new Value[0]);
 
     final Value[] elements;
-    private final int encodedBytes;
-    private final int depth;
 
     /** @param elements owned by this value from now on */
     ValueList(Value[] elements) {
-        long extent = Extent.of(elements);
+        super(Kind.LIST, 1 + Tag.lengthBytes(elements.length), elements);
         this.elements = elements;
-        this.encodedBytes = Limits.requireSize(1 + Tag.lengthBytes(elements.length) + Extent.bytes(extent));
-        this.depth = Limits.requireDepth(1 + Extent.depth(extent));
     }
 
-    /** A list that was read, and is thus known to be within the limits; see {@link #encodedBytes} and {@link #depth}. */
-    ValueList(Value[] elements, int encodedBytes, int depth) {
+    /** A list whose {@link #encodedBytes} and {@link #depth} are known. */
+    ValueList(Value[] elements, long encodedBytes, int depth) {
+        super(Kind.LIST, encodedBytes, depth);
         this.elements = elements;
-        this.encodedBytes = encodedBytes;
-        this.depth = depth;
     }
 
     /** @throws IllegalArgumentException if the list would exceed {@link Limits} */
@@ -74,9 +69,8 @@ public final class ValueList implements Value {
         more[size] = last;
         return new ValueList(
                 more,
-                Limits.requireSize(
-                        (long) encodedBytes - Tag.lengthBytes(size) + Tag.lengthBytes(size + 1) + last.encodedBytes()),
-                Limits.requireDepth(Math.max(depth, 1 + last.depth())));
+                (long) encodedBytes() - Tag.lengthBytes(size) + Tag.lengthBytes(size + 1) + last.encodedBytes(),
+                Math.max(depth(), 1 + last.depth()));
     }
 
     /** Place of the first element that equals a value, or -1. */
@@ -87,6 +81,22 @@ public final class ValueList implements Value {
             }
         }
         return -1;
+    }
+
+    /** Whether an element equals a value. Mostly it is that very object, and then no other is read. */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean contains(Value sought) {
+        for (Value element : elements) {
+            if (element == sought) {
+                return true;
+            }
+        }
+        return indexOf(sought) >= 0;
+    }
+
+    /** The first so many elements, at most all. */
+    public ValueList first(int count) {
+        return count >= elements.length ? this : new ValueList(Arrays.copyOf(elements, count));
     }
 
     public int size() {
@@ -117,23 +127,8 @@ public final class ValueList implements Value {
     }
 
     @Override
-    public Kind kind() {
-        return Kind.LIST;
-    }
-
-    @Override
-    public int encodedBytes() {
-        return encodedBytes;
-    }
-
-    @Override
-    public int depth() {
-        return depth;
-    }
-
-    @Override
     public boolean equals(Object other) {
-        return this == other || (other instanceof ValueList that && Arrays.equals(elements, that.elements));
+        return this == other || (other instanceof ValueList that && areAllEqual(elements, that.elements));
     }
 
     @Override

@@ -12,36 +12,31 @@ import org.jspecify.annotations.Nullable;
  * Values by key, in the canonical order of the keys. Kept as sorted arrays and searched by halving: a hash table would let
  * a peer choose keys that collide.
  */
-public final class ValueMap implements Value {
+public final class ValueMap extends Value {
     final Value[] keys;
     final Value[] values;
-    private final int encodedBytes;
-    private final int depth;
 
     /**
      * @param keys in strictly rising order; owned by this value from now on
      * @param values of the keys, in the same order; owned by this value from now on
      */
     ValueMap(Value[] keys, Value[] values) {
-        long bytes = 1L + Tag.lengthBytes(keys.length);
-        int deepest = 0;
-        for (int i = 0; i < keys.length; i++) {
-            bytes += keys[i].encodedBytes();
-            bytes += values[i].encodedBytes();
-            deepest = Math.max(deepest, Math.max(keys[i].depth(), values[i].depth()));
-        }
+        super(Kind.MAP, 1 + Tag.lengthBytes(keys.length), joined(keys, values));
         this.keys = keys;
         this.values = values;
-        this.encodedBytes = Limits.requireSize(bytes);
-        this.depth = Limits.requireDepth(1 + deepest);
     }
 
     /** A map that was read, and is thus known to be within the limits; see {@link #encodedBytes} and {@link #depth}. */
     ValueMap(Value[] keys, Value[] values, int encodedBytes, int depth) {
+        super(Kind.MAP, encodedBytes, depth);
         this.keys = keys;
         this.values = values;
-        this.encodedBytes = encodedBytes;
-        this.depth = depth;
+    }
+
+    private static Value[] joined(Value[] keys, Value[] values) {
+        Value[] parts = Arrays.copyOf(keys, keys.length + values.length);
+        System.arraycopy(values, 0, parts, keys.length, values.length);
+        return parts;
     }
 
     /** @throws IllegalArgumentException if the map would exceed {@link Limits} */
@@ -72,26 +67,9 @@ public final class ValueMap implements Value {
     }
 
     @Override
-    public Kind kind() {
-        return Kind.MAP;
-    }
-
-    @Override
-    public int encodedBytes() {
-        return encodedBytes;
-    }
-
-    @Override
-    public int depth() {
-        return depth;
-    }
-
-    @Override
     public boolean equals(Object other) {
         return this == other
-                || (other instanceof ValueMap that
-                        && Arrays.equals(keys, that.keys)
-                        && Arrays.equals(values, that.values));
+                || (other instanceof ValueMap that && areAllEqual(keys, that.keys) && areAllEqual(values, that.values));
     }
 
     @Override

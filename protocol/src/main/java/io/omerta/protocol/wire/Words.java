@@ -18,15 +18,16 @@ public abstract sealed class Words extends Octets permits Hash, PeerId, Signatur
     final long w2;
     final long w3;
 
-    Words(long w0, long w1, long w2, long w3) {
+    Words(Kind kind, int length, long w0, long w1, long w2, long w3) {
+        super(kind, length);
         this.w0 = w0;
         this.w1 = w1;
         this.w2 = w2;
         this.w3 = w3;
     }
 
-    Words(byte[] bytes, int at) {
-        this(read(bytes, at), read(bytes, at + 8), read(bytes, at + 16), read(bytes, at + 24));
+    Words(Kind kind, int length, byte[] bytes, int at) {
+        this(kind, length, read(bytes, at), read(bytes, at + 8), read(bytes, at + 16), read(bytes, at + 24));
     }
 
     static long read(byte[] bytes, int at) {
@@ -59,7 +60,7 @@ public abstract sealed class Words extends Octets permits Hash, PeerId, Signatur
     }
 
     final boolean beginsLike(Words that) {
-        return ((w0 ^ that.w0) | (w1 ^ that.w1) | (w2 ^ that.w2) | (w3 ^ that.w3)) == 0;
+        return w0 == that.w0 && ((w1 ^ that.w1) | (w2 ^ that.w2) | (w3 ^ that.w3)) == 0;
     }
 
     @SuppressWarnings("ConstantOverflow") // a hash is meant to wrap around
@@ -84,20 +85,10 @@ public abstract sealed class Words extends Octets permits Hash, PeerId, Signatur
     }
 
     @Override
-    public final int encodedBytes() {
-        return 1 + length();
-    }
-
-    @Override
     public void copyTo(byte[] target, int at) {
         write(target, at, w0);
         write(target, at + 8, w1);
         write(target, at + 16, w2);
         write(target, at + 24, w3);
-    }
-
-    @Override
-    public final int compareTo(Value other) {
-        return other.getClass() == getClass() ? order((Words) other) : CanonicalOrder.compare(this, other);
     }
 }
