@@ -160,6 +160,11 @@ public final class Network {
      * @return the number to start it with
      */
     public int timerKind(String name, TimerHandler handler) {
+        return timerKindWithBody(name, (node, payload, body) -> handler.onTimer(node, payload));
+    }
+
+    /** The same for timers that are started with an object. */
+    public int timerKindWithBody(String name, TimerHandler.WithBody handler) {
         return states.timerKind(name, handler, null);
     }
 
@@ -169,7 +174,7 @@ public final class Network {
      * @param missed is called in place of the handler when a node wakes whose timer has run out meanwhile
      */
     public int timerKind(String name, TimerHandler handler, TimerHandler missed) {
-        return states.timerKind(name, handler, missed);
+        return states.timerKind(name, (node, payload, body) -> handler.onTimer(node, payload), missed);
     }
 
     /**
@@ -181,7 +186,12 @@ public final class Network {
      * @throws io.omerta.sim.kernel.BeyondLimit if timers start more than 100,000 of no length at one node and instant
      */
     public long startTimer(int node, int timerKind, long delayNanos, long payload) {
-        return states.startTimer(node, timerKind, delayNanos, payload);
+        return startTimer(node, timerKind, delayNanos, payload, null);
+    }
+
+    /** The same with an object for the handler, which is not part of the trace. */
+    public long startTimer(int node, int timerKind, long delayNanos, long payload, @Nullable Object body) {
+        return states.startTimer(node, timerKind, delayNanos, payload, body);
     }
 
     /** Stops a timer; false if it was stopped or has run out, even if it still waits at a paused node. */

@@ -99,7 +99,7 @@ final class NodeStates {
     }
 
     /** @param missed takes the timers that ran out during a pause; null to treat them like others */
-    int timerKind(String name, TimerHandler handler, @Nullable TimerHandler missed) {
+    int timerKind(String name, TimerHandler.WithBody handler, @Nullable TimerHandler missed) {
         int[] type = new int[1];
         type[0] = kernel.eventType(name, (node, source, payload, life, waited, body) -> {
             if (life != incarnation[node] || !isUp(node)) {
@@ -108,17 +108,21 @@ final class NodeStates {
             if (pauses[node] > 0) {
                 // Timers are few and the node's own: the limit guards against messages.
                 held.computeIfAbsent(node, none -> new ArrayDeque<>())
-                        .add(new Held(type[0], payload, life, missed == null ? 0 : 1, null));
+                        .add(new Held(type[0], payload, life, missed == null ? 0 : 1, body));
                 return;
             }
             isInTimer = true;
-            (missed != null && waited != 0 ? missed : handler).onTimer(node, payload);
+            if (missed != null && waited != 0) {
+                missed.onTimer(node, payload);
+            } else {
+                handler.onTimer(node, payload, body);
+            }
             isInTimer = false;
         });
         return type[0];
     }
 
-    long startTimer(int node, int timerKind, long delayNanos, long payload) {
+    long startTimer(int node, int timerKind, long delayNanos, long payload, @Nullable Object body) {
         if (delayNanos < 0) {
             throw new IllegalArgumentException("a timer cannot run for " + delayNanos + " ns");
         }
@@ -128,7 +132,7 @@ final class NodeStates {
             instantTimers.count(node, kernel.now());
         }
         long at = delay > EventKernel.MAX_TIME_NANOS - kernel.now() ? EventKernel.MAX_TIME_NANOS : kernel.now() + delay;
-        return kernel.schedule(at, node + 1, timerKind, node, payload, incarnation[node], 0, null);
+        return kernel.schedule(at, node + 1, timerKind, node, payload, incarnation[node], 0, body);
     }
 
     /** A clock that gains d in each unit of time shows a duration after 1 / (1 + d) of it. */

@@ -1,5 +1,7 @@
 package io.omerta.sim.network;
 
+import org.jspecify.annotations.Nullable;
+
 /** Told when a timer of one kind runs out. */
 @FunctionalInterface
 public interface TimerHandler {
@@ -8,4 +10,10 @@ public interface TimerHandler {
      * @param payload word given at the start
      */
     void onTimer(int node, long payload);
+
+    /** For timers that are started with an object. */
+    @FunctionalInterface
+    interface WithBody {
+        void onTimer(int node, long payload, @Nullable Object body);
+    }
 }

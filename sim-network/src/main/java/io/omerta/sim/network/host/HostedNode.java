@@ -87,10 +87,7 @@ final class HostedNode implements Effects {
         machine = null;
         waiting.clear();
         waitingMessages = 0;
-        for (int place = 0; place < timers.count(); place++) {
-            host.cancelTimer(timers.handle(place));
-        }
-        timers.clear();
+        timers.clear(host::cancelTimer);
         commands.values().forEach(command -> host.lose(self, command));
         commands.clear();
     }
@@ -119,12 +116,12 @@ final class HostedNode implements Effects {
         }
     }
 
-    void timerRanOut(long run) {
-        int place = timers.startedAs(run);
-        if (place != RunningTimers.NONE) { // none if it was replaced or cancelled while it waited at a paused node
-            long name = timers.name(place);
+    void timerRanOut(long run, Input.TimerFired fired) {
+        int place = timers.named(fired.timer());
+        // It may have been replaced or cancelled while it waited at a paused node.
+        if (place != RunningTimers.NONE && timers.run(place) == run) {
             timers.remove(place);
-            give(new Input.TimerFired(name));
+            give(fired);
         }
     }
 
@@ -204,7 +201,7 @@ final class HostedNode implements Effects {
             return;
         }
         long run = runs++;
-        timers.add(timer, run, host.startTimer(self, delayNanos, run));
+        timers.add(timer, run, host.startTimer(self, delayNanos, run, new Input.TimerFired(timer)));
     }
 
     @Override

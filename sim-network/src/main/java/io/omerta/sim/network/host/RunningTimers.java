@@ -1,24 +1,32 @@
 package io.omerta.sim.network.host;
 
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
-/** The timers of one machine that run, in the order in which they were started. Few do at one time. */
+/**
+ * The timers of one machine that run, by open addressing. Names with the same lower half lie side by side: a node names the timers
+ * of one session so, and starts and stops them together.
+ */
 final class RunningTimers {
     /** Stands where there is no timer. */
     static final int NONE = -1;
 
-    private static final int INITIAL_TIMERS = 4;
+    /** One more than the number of a timer's start, by which one that was replaced is known; 0 in a free place. */
+    private static final int RUN = 0;
 
+    /** By which the machine knows it. */
+    private static final int NAME = 1;
+
+    /** By which the network stops it. */
+    private static final int HANDLE = 2;
+
+    private static final int WORDS = 3;
+
+    /** One less than the places. */
+    private int mask = 3;
+
+    private long[] words = new long[WORDS * (mask + 1)];
     private int count;
-
-    /** By which the machine knows them. */
-    private long[] names = new long[INITIAL_TIMERS];
-
-    /** Numbers of their starts, rising, by which one that was replaced is known. */
-    private long[] runs = new long[INITIAL_TIMERS];
-
-    /** By which the network stops them. */
-    private long[] handles = new long[INITIAL_TIMERS];
 
     int count() {
         return count;
@@ -26,48 +34,92 @@ final class RunningTimers {
 
     /** Place of the timer of a name, or {@link #NONE}. */
     int named(long name) {
-        for (int place = count - 1; place >= 0; place--) {
-            if (names[place] == name) {
+        for (int place = home(name); isTaken(place); place = after(place)) {
+            if (words[WORDS * place + NAME] == name) {
                 return place;
             }
         }
         return NONE;
     }
 
-    /** Place of the timer that was started by that number, or {@link #NONE}. */
-    int startedAs(long run) {
-        return Math.max(NONE, Arrays.binarySearch(runs, 0, count, run));
-    }
-
-    long name(int place) {
-        return names[place];
+    long run(int place) {
+        return words[WORDS * place + RUN] - 1;
     }
 
     long handle(int place) {
-        return handles[place];
+        return words[WORDS * place + HANDLE];
     }
 
-    /** @param run above those before */
+    /**
+     * @param name of none that runs
+     * @param run at least 0
+     */
     void add(long name, long run, long handle) {
-        if (count == names.length) {
-            names = Arrays.copyOf(names, 2 * count);
-            runs = Arrays.copyOf(runs, 2 * count);
-            handles = Arrays.copyOf(handles, 2 * count);
+        if (2 * ++count > mask + 1) {
+            grow();
         }
-        names[count] = name;
-        runs[count] = run;
-        handles[count] = handle;
-        count++;
+        put(name, run, handle);
     }
 
+    private void grow() {
+        long[] fewer = words;
+        words = new long[2 * fewer.length];
+        mask = 2 * mask + 1;
+        for (int at = 0; at < fewer.length; at += WORDS) {
+            if (fewer[at + RUN] != 0) {
+                put(fewer[at + NAME], fewer[at + RUN] - 1, fewer[at + HANDLE]);
+            }
+        }
+    }
+
+    private void put(long name, long run, long handle) {
+        int place = home(name);
+        while (isTaken(place)) {
+            place = after(place);
+        }
+        set(place, name, run, handle);
+    }
+
+    private void set(int place, long name, long run, long handle) {
+        words[WORDS * place + RUN] = run + 1;
+        words[WORDS * place + NAME] = name;
+        words[WORDS * place + HANDLE] = handle;
+    }
+
+    /** Those behind it move up where they may (Knuth 6.4, algorithm R). */
     void remove(int place) {
+        int free = place;
+        for (int next = after(free); isTaken(next); next = after(next)) {
+            long name = words[WORDS * next + NAME];
+            if (((next - home(name)) & mask) >= ((next - free) & mask)) {
+                set(free, name, run(next), handle(next));
+                free = next;
+            }
+        }
+        words[WORDS * free + RUN] = 0;
         count--;
-        System.arraycopy(names, place + 1, names, place, count - place);
-        System.arraycopy(runs, place + 1, runs, place, count - place);
-        System.arraycopy(handles, place + 1, handles, place, count - place);
     }
 
-    void clear() {
+    /** Forgets all, and gives the handle of each. */
+    void clear(LongConsumer handles) {
+        for (int place = 0; place <= mask; place++) {
+            if (isTaken(place)) {
+                handles.accept(handle(place));
+            }
+        }
+        Arrays.fill(words, 0);
         count = 0;
+    }
+
+    private boolean isTaken(int place) {
+        return words[WORDS * place + RUN] != 0;
+    }
+
+    private int home(long name) {
+        return ((int) name * 0x9e3779b9) >>> Integer.numberOfLeadingZeros(mask);
+    }
+
+    private int after(int place) {
+        return (place + 1) & mask;
     }
 }

@@ -12,6 +12,7 @@ import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +76,8 @@ public final class SimHost {
 
         messageKind = network.messageKind(kind, new Delivery());
         startKind = network.timerKind(kind + ": start", (node, unused) -> startAt(node));
-        timerKind = network.timerKind(kind + ": timer", (node, run) -> at(node).timerRanOut(run));
+        timerKind = network.timerKindWithBody(kind + ": timer", (node, run, fired) -> at(node).timerRanOut(
+                        run, (Input.TimerFired) Objects.requireNonNull(fired)));
         durabilityKind = network.timerKind(kind + ": entry durable", (node, unused) -> at(node).oldestEntryIsDurable());
         commandKind = network.timerKind(kind + ": command taken", (node, number) -> at(node).takeCommand(number));
         commandType =
@@ -241,8 +243,8 @@ public final class SimHost {
         listener.onEmitted(kernel.now(), node, event, detail);
     }
 
-    long startTimer(int node, long delayNanos, long run) {
-        return network.startTimer(node, timerKind, delayNanos, run);
+    long startTimer(int node, long delayNanos, long run, Input.TimerFired fired) {
+        return network.startTimer(node, timerKind, delayNanos, run, fired);
     }
 
     void cancelTimer(long handle) {

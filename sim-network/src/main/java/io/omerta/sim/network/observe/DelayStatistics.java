@@ -18,6 +18,11 @@ public final class DelayStatistics implements NetworkObserver {
     /** Deliveries that are entered together, so that the cache misses of looking up their nodes overlap. */
     private static final int BATCH = 1024;
 
+    /** In a long run so many, so that a bucket which had left the cache is counted up many times once it is back. */
+    private static final int LONG_BATCH = 16 * BATCH;
+
+    private static final int BATCHES_OF_A_SHORT_RUN = 256;
+
     private final List<String> regionKeys;
     private final int regions;
     private final boolean byKind;
@@ -30,9 +35,10 @@ public final class DelayStatistics implements NetworkObserver {
     private @Nullable DelayDistribution[] kinds = new DelayDistribution[8];
 
     /** Deliveries that are not in the distributions yet, three words each. */
-    private final long[] waiting;
+    private long[] waiting;
 
     private int waitingWords;
+    private long batches;
 
     public DelayStatistics(NodePopulation population) {
         this(population, true);
@@ -68,6 +74,9 @@ public final class DelayStatistics implements NetworkObserver {
         waiting[waitingWords++] = delayNanos;
         if (waitingWords == waiting.length) {
             enterWaiting();
+            if (++batches == BATCHES_OF_A_SHORT_RUN) {
+                waiting = new long[3 * LONG_BATCH];
+            }
         }
     }
 
