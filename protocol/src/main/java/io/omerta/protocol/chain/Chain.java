@@ -34,6 +34,11 @@ public final class Chain {
     private final long firstHeight;
     private final long height;
 
+    /** How many blocks back the jump goes, and that from there: kept here, so that appending mostly reads no older link. */
+    private final int span;
+
+    private final int nextSpan;
+
     /** Of the encodings of all blocks that are kept. */
     private final long bytes;
 
@@ -46,11 +51,13 @@ public final class Chain {
         if (shorter == null) {
             this.firstHeight = head.height();
             this.jump = this;
+            this.span = 0;
+            this.nextSpan = 0;
         } else {
             this.firstHeight = shorter.firstHeight;
-            long span = shorter.height() - shorter.jump.height();
-            long nextSpan = shorter.jump.height() - shorter.jump.jump.height();
-            this.jump = span == nextSpan ? shorter.jump.jump : shorter;
+            this.jump = shorter.span == shorter.nextSpan ? shorter.jump.jump : shorter;
+            this.span = (int) (height - jump.height);
+            this.nextSpan = jump.span;
         }
     }
 
@@ -167,6 +174,11 @@ public final class Chain {
         return head;
     }
 
+    /** The hash of the last block. */
+    public Hash headHash() {
+        return headHash;
+    }
+
     /** The height of the last block. */
     public long height() {
         return height;
@@ -281,13 +293,14 @@ public final class Chain {
         }
     }
 
-    private @Nullable Chain linkAt(long height) {
+    /** This chain as it was at a height, or null where {@link #blockAt} gives no block. */
+    public @Nullable Chain linkAt(long height) {
         if (height < firstHeight || height > height()) {
             return null;
         }
         Chain at = this;
         while (at != null && at.height() != height) {
-            at = at.jump.height() >= height ? at.jump : at.shorter;
+            at = at.height - at.span >= height ? at.jump : at.shorter;
         }
         return at;
     }

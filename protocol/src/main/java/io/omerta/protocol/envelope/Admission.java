@@ -145,7 +145,8 @@ public final class Admission {
             known.remember(header.bodyHash(), message.number, header.sender(), read);
             body = read;
         }
-        Refusal refusal = note(message, header.sender(), header.sequence(), session, body, window);
+        Refusal refusal =
+                note(message, header.sender(), header.sequence(), isOfSession(body, message.session, session), window);
         return refusal == null
                 ? new Verdict.Admitted(new MachineInput.Received(header.sender(), message.model, body))
                 : new Verdict.Refused(refusal);
@@ -175,7 +176,7 @@ public final class Admission {
      * @param sealed {@link #isMadeByTheSame made by the same protocol}
      */
     public @Nullable Refusal take(PeerId self, Hash session, ReplayWindow window, SealedMessage sealed) {
-        Incoming message = byNumber[machine.messageNumber(sealed.form.message)];
+        Incoming message = byNumber[sealed.form.message.number()];
         PeerId sender = sealed.sender();
         Refusal refusal = sealed.session.equals(session)
                 ? recipient(message, sealed.form.recipientRole, sealed.recipient, self)
@@ -184,7 +185,7 @@ public final class Admission {
             return refusal;
         }
         return message.codec.check(sealed.body()) == null
-                ? note(message, sender, sealed.sequence, session, sealed.body(), window)
+                ? note(message, sender, sealed.sequence, sealed.isOfItsSession, window)
                 : Objects.requireNonNullElse(
                         window.refusal(sender, message.number, sealed.sequence), Refusal.MISTYPED_BODY);
     }
@@ -193,9 +194,14 @@ public final class Admission {
         return message.signed == null || message.signed.isSignedBy(sender, body, hasher, verifier);
     }
 
+    /** @param field that names the session, or -1; a payload without it is mistyped, and refused for that */
+    static boolean isOfSession(Struct body, int field, Hash session) {
+        return field < 0 || (field < body.size() && session.equals(body.get(field)));
+    }
+
     private static @Nullable Refusal note(
-            Incoming message, PeerId sender, long sequence, Hash session, Struct body, ReplayWindow window) {
-        if (message.session >= 0 && !session.equals(body.get(message.session))) {
+            Incoming message, PeerId sender, long sequence, boolean isOfSession, ReplayWindow window) {
+        if (!isOfSession) {
             return Objects.requireNonNullElse(
                     window.refusal(sender, message.number, sequence), Refusal.BODY_OF_ANOTHER_SESSION);
         }

@@ -22,12 +22,19 @@ public final class Form {
     /** Stands for both in a hash. */
     final long mark;
 
+    /** Place of the payload's field that names its session, or -1. */
+    final int sessionField;
+
+    final boolean isForEveryone;
+
     private final int headerBytes;
 
     /** @param recipientRole in which recipients are addressed */
     public Form(String transaction, MessageModel message, String recipientRole) {
         this.transaction = transaction;
         this.message = message;
+        this.sessionField = message.sessionField();
+        this.isForEveryone = recipientRole.equals(MessageModel.EVERYONE);
         this.recipientRole = recipientRole;
         CanonicalEncoder encoder = new CanonicalEncoder();
         this.beginning = encoder.beginList(Header.FIELDS)

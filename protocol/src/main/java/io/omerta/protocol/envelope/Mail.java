@@ -1,6 +1,7 @@
 package io.omerta.protocol.envelope;
 
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,20 @@ public sealed interface Mail permits Envelope, SealedMessage {
     String senderRole();
 
     String recipientRole();
+
+    /** Whether it is for every machine that its recipient has in the session. */
+    default boolean isForEveryone() {
+        return recipientRole().equals(MessageModel.EVERYONE);
+    }
+
+    /** A hash of its transaction and session, by which a node looks for its machines. */
+    default int route() {
+        return route(transaction(), session());
+    }
+
+    static int route(String transaction, Hash session) {
+        return session.hashCode() + transaction.hashCode();
+    }
 
     /** What a parcel holds, or null if it is no envelope. */
     static @Nullable Mail in(Parcel parcel) {

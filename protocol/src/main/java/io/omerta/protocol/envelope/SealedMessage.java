@@ -28,6 +28,12 @@ public final class SealedMessage implements Parcel, Mail {
     private final Struct body;
     private final int length;
 
+    /** Whether the payload names no other session; found out while the payload is in the cache. */
+    final boolean isOfItsSession;
+
+    /** Kept, so that a node need not read the session to find its machine. */
+    private final int route;
+
     /** Of the header, once somebody has looked. */
     @Nullable
     Signature signature;
@@ -47,6 +53,8 @@ public final class SealedMessage implements Parcel, Mail {
         this.recipient = send.to();
         this.body = send.body();
         this.sequence = sequence;
+        this.isOfItsSession = Admission.isOfSession(body, form.sessionField, session);
+        this.route = Mail.route(form.transaction, session);
         this.length = EnvelopeWriter.length(form.headerBytes(sequence), body.encodedBytes());
     }
 
@@ -66,6 +74,11 @@ public final class SealedMessage implements Parcel, Mail {
     }
 
     @Override
+    public boolean isForEveryone() {
+        return form.isForEveryone;
+    }
+
+    @Override
     public String senderRole() {
         return form.message.sender();
     }
@@ -78,6 +91,11 @@ public final class SealedMessage implements Parcel, Mail {
     @Override
     public PeerId sender() {
         return sender;
+    }
+
+    @Override
+    public int route() {
+        return route;
     }
 
     /** What it is to a machine, once it is admitted. */

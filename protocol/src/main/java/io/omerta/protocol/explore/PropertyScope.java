@@ -24,11 +24,17 @@ public final class PropertyScope {
     public static final class Reads {
         private boolean everything;
         private boolean everyState;
+        private boolean named;
 
         /** Places of fields of the view but the state's. */
         private final Set<Integer> fields = new LinkedHashSet<>();
 
         private final Set<String> states = new LinkedHashSet<>();
+
+        /** Whether the instances are looked at at all. */
+        public boolean isOfAnything() {
+            return named;
+        }
 
         /** Whether any difference may matter. */
         public boolean isOfEverything() {
@@ -100,7 +106,9 @@ public final class PropertyScope {
         } else if (term instanceof Term.CallBuiltin call && isOverElements(call.builtin())) {
             look(call.arguments().get(0), true);
             call.arguments().subList(1, call.arguments().size()).forEach(part -> look(part, false));
-        } else if (!(term instanceof Term.Instances)) {
+        } else if (term instanceof Term.Instances instances) {
+            of(instances.actor().name()).named = true;
+        } else {
             parts(term).forEach(part -> look(part, false));
         }
     }

@@ -96,8 +96,24 @@ abstract class Action {
             return literal.writeValues(code, spare);
         }
 
+        /** What goes to one peer after the other is signed once. */
+        @SuppressWarnings("ReferenceEquality")
+        private boolean isRepeated(MachineEffect.Send last, Value[] fields) {
+            boolean isSame = last.message() == message;
+            for (int i = 0; isSame && i < fields.length - spare; i++) {
+                isSame = Value.areEqual(fields[i], last.body().get(i));
+            }
+            return isSame;
+        }
+
         /** The checker has made sure that the fields are of their types. */
         Struct body(Frame frame, Value[] fields) {
+            frame.sent |= Step.bitOf(message.number());
+            if (frame.results != null
+                    && frame.effect(frame.effectCount() - 1) instanceof MachineEffect.Send last
+                    && isRepeated(last, fields)) {
+                return last.body();
+            }
             try {
                 if (signed != null) {
                     signed.sign(fields, frame.surroundings);
@@ -187,6 +203,7 @@ abstract class Action {
         }
 
         void append(Frame frame, Struct body) {
+            frame.mayAppendOrFault = true;
             frame.add(new MachineEffect.Append(block, body));
         }
     }

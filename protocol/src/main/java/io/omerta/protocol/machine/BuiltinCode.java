@@ -85,6 +85,11 @@ record BuiltinCode(BuiltinNode call, Code code) {
                 code.constant(call).load(results).call(CompositeNode.class, "list");
             }
             case SORT -> sort();
+            case RANDOM_BYTES -> numbers().frame().call(HostBuiltins.class, "drawn");
+            case TAKE -> code.constant(call)
+                    .list(call.argument(0))
+                    .number(call.argument(1))
+                    .call(ListBuiltins.class, "taken");
             default -> applied();
         }
     }
@@ -106,8 +111,8 @@ record BuiltinCode(BuiltinNode call, Code code) {
     /** It matters for the place at which a {@code null} within the argument is a fault. */
     private boolean isReadAsNumber(int place) {
         return switch (call.builtin) {
-            case ABS, MOD, RANDOM_BYTES -> true;
-            case TAKE, SEEDED_SAMPLE -> place == call.count() - 1;
+            case ABS, MOD -> true;
+            case SEEDED_SAMPLE -> place == call.count() - 1;
             default -> false;
         };
     }

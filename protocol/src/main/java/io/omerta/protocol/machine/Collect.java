@@ -34,7 +34,7 @@ final class Collect {
     /** Gathers a message, or says why not. */
     @Nullable
     Drop gather(Frame frame, PeerId sender, Struct body) {
-        if (list(frame, members).indexOf(sender) < 0) {
+        if (!list(frame, members).contains(sender)) {
             return Drop.NOT_A_MEMBER;
         }
         if (!sender.equals(body.get(voterField))) {

@@ -26,6 +26,19 @@ final class EvidenceBuiltins {
     }
 
     static Value hashOf(Node at, Frame frame, Value[] values) {
+        KnownResults results = frame.results;
+        if (results == null || values.length != 1 || !(values[0] instanceof Struct record)) {
+            return asked(at, frame, values);
+        }
+        Hash hash = results.hashOf(record);
+        if (hash == null) {
+            hash = asked(at, frame, values);
+            results.rememberHash(record, hash);
+        }
+        return hash;
+    }
+
+    private static Hash asked(Node at, Frame frame, Value[] values) {
         try {
             return frame.surroundings.hash(TUPLE, CompositeNode.list(at, values));
         } catch (UnanswerableException refusal) {

@@ -36,6 +36,11 @@ final class Frame {
     /** A bit for each timer that has run out and not fired. */
     long expired;
 
+    /** See {@link Step#sent}. */
+    long sent;
+
+    boolean mayAppendOrFault;
+
     private MachineEffect[] effects = NO_EFFECTS;
     private int effectCount;
     private int work;
@@ -71,6 +76,8 @@ final class Frame {
         sender = null;
         nowMillis = -1;
         effectCount = 0;
+        sent = 0;
+        mayAppendOrFault = false;
         if (locals.length < machine.spec.locals) {
             locals = new Value[machine.spec.locals];
         }

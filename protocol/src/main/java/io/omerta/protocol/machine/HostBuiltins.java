@@ -36,11 +36,19 @@ final class HostBuiltins {
     }
 
     static Value randomBytes(BuiltinNode call, Frame frame) {
-        long count = call.number(frame, 0);
+        return drawn(call, call.number(frame, 0), frame);
+    }
+
+    static Value drawn(Node call, long count, Frame frame) {
         if (count < 0 || count > RANDOM_BYTES_MAX) {
             throw call.fault(Fault.Kind.OUT_OF_RANGE, "at most " + RANDOM_BYTES_MAX + " random bytes, not " + count);
         }
-        ByteString bytes = frame.surroundings.randomBytes((int) count);
+        ByteString bytes;
+        try {
+            bytes = frame.surroundings.randomBytes((int) count);
+        } catch (UnanswerableException refusal) {
+            throw AnswerType.unanswerable(call, refusal);
+        }
         if (bytes.length() != count) {
             throw call.fault(Fault.Kind.UNANSWERABLE, bytes.length() + " random bytes were given instead of " + count);
         }

@@ -1,10 +1,10 @@
 package io.omerta.protocol.machine;
 
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import io.omerta.protocol.wire.Words;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * work that it took, so that no limit depends on it. Not for use by several threads.
  */
 public final class KnownResults {
+    private static final int HASHED_MAX = 128;
+
     private record Known(FunctionBody function, Value[] arguments, Value result, int work) {}
 
     /** At the place that its hash gives; of two with the same place the later one is known. */
@@ -20,10 +22,17 @@ public final class KnownResults {
 
     private final int[] hashes;
 
+    /** Records that {@code HASH} was asked of alone, placed likewise, and what it gave. */
+    private final @Nullable Struct[] hashed;
+
+    private final Hash[] hashesOfStructs;
+
     /** @param resultsMax a power of two */
     public KnownResults(int resultsMax) {
         this.places = new Known[resultsMax];
         this.hashes = new int[resultsMax];
+        this.hashed = new Struct[Math.min(resultsMax, HASHED_MAX)];
+        this.hashesOfStructs = new Hash[hashed.length];
     }
 
     Value of(FunctionBody function, Value[] arguments, Frame frame) {
@@ -35,7 +44,7 @@ public final class KnownResults {
         Known known = hashes[place] == hash ? places[place] : null;
         if (known != null
                 && known.function == function
-                && Arrays.equals(known.arguments, arguments)
+                && Value.areAllEqual(known.arguments, arguments)
                 && frame.hasWorked(known.work)) {
             return known.result;
         }
@@ -44,6 +53,23 @@ public final class KnownResults {
         places[place] = new Known(function, arguments, result, frame.workDone() - before);
         hashes[place] = hash;
         return result;
+    }
+
+    /** What {@code HASH} gave of an equal record, or null. */
+    @Nullable
+    Hash hashOf(Struct record) {
+        int place = placeOf(record);
+        return record.equals(hashed[place]) ? hashesOfStructs[place] : null;
+    }
+
+    void rememberHash(Struct record, Hash hash) {
+        int place = placeOf(record);
+        hashed[place] = record;
+        hashesOfStructs[place] = hash;
+    }
+
+    private int placeOf(Struct record) {
+        return (glance(record) + record.encodedBytes()) & (hashed.length - 1);
     }
 
     /** A hash of the ends of a value, which is where sessions and signatures stand. */

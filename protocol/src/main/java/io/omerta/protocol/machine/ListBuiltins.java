@@ -97,7 +97,7 @@ final class ListBuiltins {
     }
 
     static Value has(ValueList list, Value sought) {
-        return TruthNode.boxed(list.indexOf(sought) >= 0);
+        return TruthNode.boxed(list.contains(sought));
     }
 
     static Value append(BuiltinNode call, Frame frame) {
@@ -165,12 +165,14 @@ final class ListBuiltins {
     }
 
     static Value take(BuiltinNode call, Frame frame) {
-        ValueList list = call.list(frame, 0);
-        long count = call.number(frame, 1);
+        return taken(call, call.list(frame, 0), call.number(frame, 1));
+    }
+
+    static Value taken(Node call, ValueList list, long count) {
         if (count < 0) {
             throw call.fault(Fault.Kind.NEGATIVE, "TAKE of " + count + " elements");
         }
-        return count >= list.size() ? list : ValueList.of(list.elements().subList(0, (int) count));
+        return list.first((int) Math.min(count, list.size()));
     }
 
     static Value sort(BuiltinNode call, Frame frame) {

@@ -17,9 +17,6 @@ public final class MachineSpec {
     private final Trigger[] triggers;
     private final MessageModel[] messages;
 
-    /** Numbers of messages, each at the first free place from that of its name on; -1 where there is none. */
-    private final int[] messageNumbers;
-
     private final Configuration initial;
 
     final State[] states;
@@ -43,11 +40,7 @@ public final class MachineSpec {
         this.triggers = triggers.toArray(Trigger[]::new);
         this.locals = locals;
         this.messages = messages.toArray(MessageModel[]::new);
-        this.messageNumbers = new int[4 * Integer.highestOneBit(messages.size() + 1)];
-        Arrays.fill(messageNumbers, -1);
-        for (int number = 0; number < messages.size(); number++) {
-            messageNumbers[placeOf(messages.get(number))] = number;
-        }
+
         Value[] store = new Value[model.variables().size()];
         Arrays.fill(store, Value.Absent.INSTANCE);
         this.initial = new Configuration(model, initialState, store, 0, 0, 0, new Configuration.Waiting[0], null);
@@ -89,6 +82,7 @@ public final class MachineSpec {
      * @param at what a view that is too large for a value is a fault of
      */
     Struct view(PeerId peer, MachineView machine, int @Nullable [] visible, Node at) {
+
         int variables = initial.store.length;
         Value[] fields = new Value[2 + variables];
         fields[0] = states[machine.stateNumber()].name;
@@ -102,18 +96,10 @@ public final class MachineSpec {
     }
 
     /** Place of a message among those of the transaction, or -1 if it is not one of these very models. */
-    public int messageNumber(MessageModel message) {
-        return messageNumbers[placeOf(message)];
-    }
-
     @SuppressWarnings("ReferenceEquality")
-    private int placeOf(MessageModel message) {
-        int mask = messageNumbers.length - 1;
-        int place = message.name().hashCode() & mask;
-        while (messageNumbers[place] >= 0 && messages[messageNumbers[place]] != message) {
-            place = (place + 1) & mask;
-        }
-        return place;
+    public int messageNumber(MessageModel message) {
+        int number = message.number();
+        return number < messages.length && messages[number] == message ? number : -1;
     }
 
     /** A bit for each composition. */

@@ -30,4 +30,9 @@ public final class PropertyEvaluator {
             PropertySpec property, Map<String, List<Instance>> instances, int @Nullable [][] visible) {
         return property.evaluate(frame, views, instances, visible);
     }
+
+    /** The same of another property of the transaction, over the instances of the last call, none of which has changed since. */
+    public PropertySpec.Verdict evaluateAlso(PropertySpec property) {
+        return property.evaluate(frame, views);
+    }
 }

@@ -74,7 +74,11 @@ public final class PropertySpec {
     }
 
     Verdict evaluate(Frame frame, RoleViews views, Map<String, List<Instance>> instances, int @Nullable [][] visible) {
-        frame.begin(views.of(machines, condition.node, instances, visible), model.locals());
+        return evaluate(frame, views.of(machines, instances, visible));
+    }
+
+    Verdict evaluate(Frame frame, RoleViews views) {
+        frame.begin(views.in(condition.node), model.locals());
         try {
             return condition.truth(frame) ? HOLDS : VIOLATED;
         } catch (EvaluationFault evaluation) {

@@ -17,15 +17,21 @@ final class RoleViews extends AbstractList<Value> {
     private @Nullable Value[] made = {};
 
     /** See {@link PropertyEvaluator#evaluate}. */
-    RoleViews of(List<MachineSpec> roles, Node condition, Map<String, List<Instance>> byRole, int @Nullable [][] read) {
+    RoleViews of(List<MachineSpec> roles, Map<String, List<Instance>> byRole, int @Nullable [][] read) {
         machines = roles;
-        at = condition;
+
         instances = byRole;
         visible = read;
         if (made.length < roles.size()) {
             made = new Value[roles.size()];
         }
         Arrays.fill(made, null);
+        return this;
+    }
+
+    /** @param condition what a view that is too large for a value is a fault of */
+    RoleViews in(Node condition) {
+        at = condition;
         return this;
     }
 

@@ -19,6 +19,16 @@ public interface Step {
     /** At least the {@link #bitOf bits} of the variables that are no longer the same object. */
     long assigned();
 
+    /** At least the {@link #bitOf bits} of the numbers of the messages that it sends. */
+    default long sent() {
+        return -1;
+    }
+
+    /** False if it certainly appends no block and has no fault. */
+    default boolean mayAppendOrFault() {
+        return true;
+    }
+
     Outcome outcome();
 
     /** Variables from the sixty-fourth on share their bits with earlier ones. */

@@ -147,6 +147,7 @@ public final class Stepper {
         frame.store.keep(assignmentsBefore);
         frame.locals = locals;
         frame.keepEffects(effectsBefore);
+        frame.mayAppendOrFault = true;
         frame.add(new MachineEffect.Faulted(fault));
         return false;
     }
@@ -180,7 +181,7 @@ public final class Stepper {
     /** Tries the transitions of the state on a message, collects first (4.5). */
     private boolean handle(MessageModel message, PeerId sender, Struct body) {
         State here = machine.states[running.state];
-        State.Reception reception = here.receptions[machine.messageNumber(message)];
+        State.Reception reception = here.receptions[message.number()];
         for (Transition transition : reception.collects()) {
             Collect collect = transition.collect;
             Drop reason = collect == null ? Drop.NOT_A_MEMBER : collect.gather(frame, sender, body);
@@ -337,7 +338,7 @@ public final class Stepper {
     private int oldestAwaited() {
         State here = machine.states[running.state];
         for (int i = 0; i < running.waiting.length; i++) {
-            if (here.receptions[machine.messageNumber(running.waiting[i].message())].unmatched() == null) {
+            if (here.receptions[running.waiting[i].message().number()].unmatched() == null) {
                 return i;
             }
         }

@@ -89,6 +89,16 @@ public final class TakenStep implements Step {
     }
 
     @Override
+    public long sent() {
+        return frame.sent;
+    }
+
+    @Override
+    public boolean mayAppendOrFault() {
+        return frame.mayAppendOrFault;
+    }
+
+    @Override
     public long assigned() {
         return frame.store.assigned;
     }

@@ -29,11 +29,10 @@ final class IdleMessages {
     }
 
     /** What a step costs that has only dropped a message or let it wait; 0 of any other. */
-    int cost(Step step) {
-        if (bytesMax == 0
-                || !(step.input() instanceof MachineInput.Received received)
+    static int cost(Step step) {
+        if (step.assigned() != 0
                 || step.effects().size() != 1
-                || step.assigned() != 0) {
+                || !(step.input() instanceof MachineInput.Received received)) {
             return 0;
         }
         MachineEffect effect = step.effects().get(0);
@@ -60,6 +59,8 @@ final class IdleMessages {
 
     /** A session comes into the table, or leaves it. */
     void count(Session session, int sign) {
-        bytes += sign * session.idleBytes;
+        if (session.idleBytes > 0) {
+            bytes += sign * session.idleBytes;
+        }
     }
 }

@@ -3,9 +3,8 @@ package io.omerta.protocol.session;
 import io.omerta.protocol.language.model.NativeModel;
 import io.omerta.protocol.machine.UnanswerableException;
 import io.omerta.protocol.wire.Value;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,25 +17,31 @@ public final class NativeLibrary {
         Value call(NativeCall at, List<Value> arguments);
     }
 
-    private record Entry(String library, String name, Function function, @Nullable Entry older) {}
+    /** The hash of each function's name, so that a search reads one array; the newest is the last. */
+    private final int[] hashes;
 
-    private final @Nullable Entry newest;
+    private final Entry[] entries;
 
-    /** The newest entry of each name; made at the first call, as most libraries are only a step on the way to another. */
-    private volatile @Nullable Map<String, Entry> byName;
+    private record Entry(String library, String name, Function function) {}
 
-    private NativeLibrary(@Nullable Entry newest) {
-        this.newest = newest;
+    private NativeLibrary(int[] hashes, Entry[] entries) {
+        this.hashes = hashes;
+        this.entries = entries;
     }
 
     /** A library without functions. */
     public static NativeLibrary empty() {
-        return new NativeLibrary(null);
+        return new NativeLibrary(new int[0], new Entry[0]);
     }
 
     /** This library with one more function, or another one in place of it. */
     public NativeLibrary with(String library, String name, Function function) {
-        return new NativeLibrary(new Entry(library, name, function, newest));
+        int last = entries.length;
+        int[] moreHashes = Arrays.copyOf(hashes, last + 1);
+        Entry[] more = Arrays.copyOf(entries, last + 1);
+        moreHashes[last] = name.hashCode();
+        more[last] = new Entry(library, name, function);
+        return new NativeLibrary(moreHashes, more);
     }
 
     /**
@@ -45,7 +50,7 @@ public final class NativeLibrary {
      * @throws IllegalArgumentException if there is none
      */
     public NativeLibrary changed(String library, String name, UnaryOperator<Function> change) {
-        Function function = find(newest, library, name);
+        Function function = find(library, name);
         if (function == null) {
             throw new IllegalArgumentException("there is no function " + library + "." + name + " to change");
         }
@@ -53,31 +58,20 @@ public final class NativeLibrary {
     }
 
     Value call(NativeModel model, NativeCall at, List<Value> arguments) {
-        Function function = find(byName().get(model.name()), model.library(), model.name());
+        Function function = find(model.library(), model.name());
         if (function == null) {
             throw new UnanswerableException("this node has no function " + model.library() + "." + model.name());
         }
         return function.call(at, arguments);
     }
 
-    private static @Nullable Function find(@Nullable Entry from, String library, String name) {
-        for (Entry entry = from; entry != null; entry = entry.older) {
-            if (entry.name.equals(name) && entry.library.equals(library)) {
-                return entry.function;
+    private @Nullable Function find(String library, String name) {
+        int hash = name.hashCode();
+        for (int i = hashes.length - 1; i >= 0; i--) {
+            if (hashes[i] == hash && entries[i].name.equals(name) && entries[i].library.equals(library)) {
+                return entries[i].function;
             }
         }
         return null;
-    }
-
-    private Map<String, Entry> byName() {
-        Map<String, Entry> index = byName;
-        if (index == null) {
-            index = new LinkedHashMap<>();
-            for (Entry entry = newest; entry != null; entry = entry.older) {
-                index.putIfAbsent(entry.name, entry);
-            }
-            byName = index;
-        }
-        return index;
     }
 }

@@ -9,6 +9,9 @@ import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerView;
 import io.omerta.protocol.chain.VerifiedSegment;
 import io.omerta.protocol.crypto.HashDomain;
+import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.language.model.Builtin;
 import io.omerta.protocol.language.model.NativeModel;
 import io.omerta.protocol.machine.Surroundings;
@@ -47,16 +50,22 @@ final class NodeSurroundings implements Surroundings {
     private static final HashDomain NONCE = HashDomain.of("omerta.nonce");
 
     private final Turn turn;
+    private final Hasher hasher;
+    private final Verifier verifier;
+    private Signer signer;
     private Shared node;
     private Session session;
 
     @SuppressWarnings("NullAway.Init") // asked only after it was turned to a machine
-    NodeSurroundings(Turn turn) {
+    NodeSurroundings(Turn turn, Hasher hasher, Verifier verifier) {
+        this.hasher = hasher;
+        this.verifier = verifier;
         this.turn = turn;
     }
 
     /** From now on they are those of that machine. */
-    NodeSurroundings of(Shared shared, Session machine) {
+    NodeSurroundings of(Shared shared, Signer ofNode, Session machine) {
+        signer = ofNode;
         node = shared;
         session = machine;
         return this;
@@ -88,41 +97,39 @@ final class NodeSurroundings implements Surroundings {
     }
 
     private Hash nextNonce() {
-        return node.identity()
-                .hasher()
-                .hash(
-                        NONCE,
-                        ValueList.ofOwned(
-                                node.identity().secret(),
-                                session.part.program().name,
-                                session.id,
-                                session.part.name(),
-                                new Value.Int(session.draws++)));
+        return hasher.hash(
+                NONCE,
+                ValueList.ofOwned(
+                        node.identity().secret(),
+                        session.part.program().name,
+                        session.id,
+                        session.part.name(),
+                        new Value.Int(session.draws++)));
     }
 
     @Override
     public Hash hash(HashDomain domain, Value value) {
-        return node.identity().hasher().hash(domain, value);
+        return hasher.hash(domain, value);
     }
 
     @Override
     public Hash hash(HashDomain domain, StructShape shape, Value[] values) {
-        return node.identity().hasher().hash(domain, shape, values);
+        return hasher.hash(domain, shape, values);
     }
 
     @Override
     public Hash hashBeginning(HashDomain domain, Struct struct, StructShape shorter) {
-        return node.identity().hasher().hashBeginning(domain, struct, shorter);
+        return hasher.hashBeginning(domain, struct, shorter);
     }
 
     @Override
     public Signature sign(Hash hash) {
-        return node.identity().signer().sign(hash);
+        return signer.sign(hash);
     }
 
     @Override
-    public boolean verify(PeerId signer, Hash hash, Signature signature) {
-        return node.identity().verifier().verify(signer, hash, signature);
+    public boolean verify(PeerId peer, Hash hash, Signature signature) {
+        return verifier.verify(peer, hash, signature);
     }
 
     @Override

@@ -12,9 +12,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,8 +24,8 @@ public final class OwnChain {
     private final Signer signer;
     private final Hasher hasher;
 
-    /** By the hashes of the own blocks, which no other peer chooses. */
-    private final Map<Hash, Long> heights = new LinkedHashMap<>();
+    /** The chain up to each block, by the hash of that, which no other peer chooses. */
+    private final Slots<Chain> beginnings = new Slots<>();
 
     private final TreeMap<PeerId, List<PeerHead>> heads = new TreeMap<>();
     private final HeldFunds held = new HeldFunds();
@@ -40,10 +38,7 @@ public final class OwnChain {
         this.signer = signer;
         this.hasher = hasher;
         for (long height = chain.firstHeight(); height <= chain.height(); height++) {
-            Block block = chain.blockAt(height);
-            if (block != null) {
-                index(block, Objects.requireNonNull(chain.hashAt(height)));
-            }
+            index(Objects.requireNonNull(chain.linkAt(height)));
         }
     }
 
@@ -64,26 +59,36 @@ public final class OwnChain {
 
     void append(Struct body, long nowMillis) {
         chain = chain.append(body, nowMillis, signer, hasher);
-        index(chain.head(), chain.checkpoint().hash());
+        index(chain);
     }
 
-    private void index(Block block, Hash hash) {
-        heights.put(hash, block.height());
+    private void index(Chain upTo) {
+        Block block = upTo.head();
+        beginnings.add(upTo.headHash().hashCode(), upTo);
         PeerHead.in(block).ifPresent(head -> heads.computeIfAbsent(head.head().owner(), peer -> new ArrayList<>())
                 .add(head));
         held.observe(block);
         lastChecks.observe(block);
     }
 
+    private @Nullable Chain endingIn(Hash hash) {
+        for (int slot = beginnings.first(hash.hashCode()); slot != Slots.NONE; slot = beginnings.next(slot)) {
+            if (beginnings.get(slot).headHash().equals(hash)) {
+                return beginnings.get(slot);
+            }
+        }
+        return null;
+    }
+
     /** Whether a block of that hash is kept. */
     public boolean contains(Hash hash) {
-        return heights.containsKey(hash);
+        return endingIn(hash) != null;
     }
 
     /** The height of the kept block of a hash. */
     public OptionalLong heightOf(Hash hash) {
-        Long height = heights.get(hash);
-        return height == null ? OptionalLong.empty() : OptionalLong.of(height);
+        Chain found = endingIn(hash);
+        return found == null ? OptionalLong.empty() : OptionalLong.of(found.height());
     }
 
     /** The peers whose heads are recorded, in rising order. */
@@ -105,14 +110,14 @@ public final class OwnChain {
     /** The blocks up to that of a hash, or null if there is none. */
     @Nullable
     List<Block> allUpTo(Hash hash) {
-        Long height = heights.get(hash);
-        return height == null ? null : chain.blocks(height);
+        Chain found = endingIn(hash);
+        return found == null ? null : found.blocks(found.height());
     }
 
     /** The same as they go into one message, or null if they are too many. */
     @Nullable
     VerifiedSegment upTo(Hash hash) {
-        Long height = heights.get(hash);
-        return height == null ? null : chain.beginningUpTo(height);
+        Chain found = endingIn(hash);
+        return found == null ? null : found.beginningUpTo(found.height());
     }
 }

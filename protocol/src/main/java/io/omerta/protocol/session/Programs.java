@@ -24,10 +24,13 @@ public final class Programs {
     private static final int MESSAGES_OF_ONE_NODE = 1;
 
     private final Program[] programs;
+    private final Hasher hasher;
+    private final Verifier verifier;
     private final SegmentReader segments;
     private final EnvelopeWriter writer;
     private final KnownResults results;
     private final int segmentsMax;
+    final RecentSessions recent = new RecentSessions();
     private Engine engine = Engine.FAST;
     private long opened;
     private @Nullable Turn spare;
@@ -35,6 +38,8 @@ public final class Programs {
 
     private Programs(Program[] programs, Hasher hasher, Verifier verifier, int segmentsMax, int resultsMax) {
         this.programs = programs;
+        this.hasher = hasher;
+        this.verifier = verifier;
         this.results = new KnownResults(resultsMax);
         this.segments = new SegmentReader(hasher, verifier, segmentsMax);
         this.writer = new EnvelopeWriter(hasher);
@@ -100,7 +105,9 @@ public final class Programs {
 
     /** A turn that nobody else has until it is given back. */
     Turn borrowTurn() {
-        Turn turn = spare == null ? new Turn(engine.execution(), engine == Engine.FAST ? results : null) : spare;
+        Turn turn = spare == null
+                ? new Turn(engine.execution(), engine == Engine.FAST ? results : null, hasher, verifier)
+                : spare;
         spare = null;
         return turn;
     }

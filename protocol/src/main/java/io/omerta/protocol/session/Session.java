@@ -1,11 +1,13 @@
 package io.omerta.protocol.session;
 
+import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.envelope.ReplayWindow;
 import io.omerta.protocol.machine.RunningMachine;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** One machine of a node with what its host keeps for it. */
 final class Session {
@@ -53,6 +55,13 @@ final class Session {
     /** How many were filed before it; negative while it is not in the table. */
     long filedAs = -1;
 
+    /** The table that it is in, or null. */
+    @Nullable
+    SessionTable table;
+
+    /** Whether that table was found to have no other machine in its session and transaction, and has got none since. */
+    boolean isOnly;
+
     /** Whether it takes room that is kept for machines of locks, see {@link LockRoom}. */
     boolean isInLockRoom;
 
@@ -84,6 +93,11 @@ final class Session {
         this.machine = new RunningMachine(part.machine());
     }
 
+    /** Whether a message is of its session and transaction. */
+    boolean isMeantBy(Mail mail) {
+        return id.equals(mail.session()) && part.program().id.equals(mail.transaction());
+    }
+
     /** Whether it was begun: until then it is only a place where early messages wait. */
     boolean hasBegun() {
         return !machine.state().initial();
@@ -92,6 +106,11 @@ final class Session {
     /** Whether anything of it is remembered: that it is under way, that it has ended, or messages that came too early. */
     boolean isKept() {
         return hasBegun() || hasEnded() || (!isInLockRoom && machine.hasWaiting());
+    }
+
+    /** Whether it is filed as under way, and still is. */
+    boolean goesOn() {
+        return isFiledAsBegun && hasBegun() && !hasEnded();
     }
 
     void open() {

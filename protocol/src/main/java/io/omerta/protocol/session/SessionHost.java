@@ -66,7 +66,14 @@ public final class SessionHost implements Machine {
     private final SessionObserver observer;
     private final Programs programs;
     private final SessionTable sessions;
+
+    /** Tells this node from others among the {@link RecentSessions}. */
+    private final int mark;
+
     private long numbers;
+
+    /** That of the node, at hand for whoever looks after every input. */
+    private Chain chain;
 
     /**
      * Parts of a node that its sessions rest on.
@@ -94,18 +101,20 @@ public final class SessionHost implements Machine {
                 setup.programs().segments(),
                 setup.programs().states(setup.trust()),
                 setup.limits());
+        this.chain = setup.chain();
         this.self = identity.peerId();
         this.signer = identity.signer();
         this.directory = setup.directory();
         this.limits = setup.limits();
         this.observer = observer;
-        this.sessions = new SessionTable(limits);
+        this.mark = self.hashCode();
+        this.sessions = new SessionTable(limits, setup.programs().recent, mark);
         this.programs = setup.programs();
     }
 
     /** The node's chain as it is now. */
     public Chain chain() {
-        return node.chain().chain();
+        return chain;
     }
 
     /** The head of a peer that the node's chain recorded last. */
@@ -182,7 +191,7 @@ public final class SessionHost implements Machine {
                     programs.borrowTurn().begin(input.nowNanos(), Answers.replayed(input.answers())), input.input());
         }
         Turn turn = programs.borrowTurn().begin(0, Answers.UNKEPT);
-        remainder.blocks().forEach(block -> node.chain().append(block.body(), block.nowMillis()));
+        remainder.blocks().forEach(block -> append(block.body(), block.nowMillis()));
         remainder.ended().forEach(sessions::finish);
         numbers = Math.max(numbers, remainder.numbers());
         return turn;
@@ -227,23 +236,32 @@ public final class SessionHost implements Machine {
             observer.refused(Refusal.MALFORMED, "");
             return;
         }
+        Session only = programs.recent.guess(mark, mail.route());
+        if (only == null || only.table != sessions || !only.isOnly || !only.isMeantBy(mail)) {
+            only = sessions.findOnly(mail);
+        }
+        if (only != null && (mail.isForEveryone() || only.part.role().equals(mail.recipientRole()))) {
+            admit(turn, only, mail);
+        } else {
+            distribute(turn, parcel, mail);
+        }
+    }
+
+    /** A message for a machine that is not there yet, or to a node that has none or several in the session. */
+    private void distribute(Turn turn, Parcel parcel, Mail mail) {
         Program program = programs.find(mail.transaction());
         if (program == null) {
             observer.refused(SessionRefusal.UNKNOWN_MACHINE, mail.message());
             return;
         }
-        if (!mail.recipientRole().equals(MessageModel.EVERYONE)) {
+        if (!mail.isForEveryone()) {
             Session session = addressed(turn, program, mail.session(), mail.recipientRole(), mail.sender());
             if (session != null) {
                 admit(turn, session, mail);
             }
             return;
         }
-        Session only = sessions.findOnly(program, mail.session());
-        if (only != null) {
-            admit(turn, only, mail);
-            return;
-        }
+
         List<Session> present = sessions.find(program, mail.session());
         if (present.isEmpty()) {
             observer.refused(SessionRefusal.NO_SESSION, mail.message());
@@ -319,7 +337,11 @@ public final class SessionHost implements Machine {
 
     private void expire(Turn turn, long name) {
         int timer = (int) (name / SESSIONS_EVER);
-        Session session = sessions.find(name % SESSIONS_EVER);
+        long number = name % SESSIONS_EVER;
+        Session session = programs.recent.guess(mark, (int) number);
+        if (session == null || session.table != sessions || session.number != number) {
+            session = sessions.find(number);
+        }
         if (session == null || !session.disarm(timer)) {
             observer.refused(SessionRefusal.NO_TIMER, Long.toString(name));
         } else {
@@ -375,7 +397,7 @@ public final class SessionHost implements Machine {
             numbers -= isNew ? 1 : 0;
             return;
         }
-        Session displaced = sessions.file(session);
+        Session displaced = session.goesOn() ? null : sessions.file(session);
         if (displaced != null) {
             displaced.forEachArmed(timer -> turn.cancelTimer(timerName(displaced, timer)));
             observer.displaced(displaced.key);
@@ -397,12 +419,12 @@ public final class SessionHost implements Machine {
 
     /** False if the input was one of too many that move no machine: nothing has changed then. */
     private boolean take(Turn turn, Session session, MachineInput input) {
-        Surroundings surroundings = turn.surroundings.of(node, session);
+        Surroundings surroundings = turn.surroundings.of(node, signer, session);
         long draws = session.draws;
         TakenStep step = session.isCompared
                 ? turn.referee.step(session.machine, input, surroundings)
                 : turn.stepper.step(session.machine, input, surroundings);
-        int idleBytes = sessions.idle.cost(step);
+        int idleBytes = limits.idleBytesMax() == 0 ? 0 : IdleMessages.cost(step);
         if (idleBytes > 0) {
             if (!turn.answers.areEarlier() && !turn.isForSeveral && sessions.idle.refuses(session, step, idleBytes)) {
                 step.takeBack();
@@ -414,7 +436,7 @@ public final class SessionHost implements Machine {
             sessions.idle.add(session, idleBytes);
         }
         List<MachineEffect> effects = step.effects();
-        for (int i = 0; i < effects.size(); i++) {
+        for (int i = 0; step.mayAppendOrFault() && i < effects.size(); i++) {
             if (effects.get(i) instanceof MachineEffect.Append append
                     && append.body().encodedBytes() > Block.BODY_BYTES_MAX) {
                 observer.refused(SessionRefusal.BLOCK_TOO_LARGE, append.block().name() + " of " + session.key);
@@ -452,8 +474,13 @@ public final class SessionHost implements Machine {
     }
 
     private void append(Turn turn, Struct body) {
-        node.chain().append(body, turn.nowMillis());
+        append(body, turn.nowMillis());
         turn.appended.add(body);
+    }
+
+    private void append(Struct body, long nowMillis) {
+        node.chain().append(body, nowMillis);
+        chain = node.chain().chain();
     }
 
     private void send(Turn turn, Session session, MachineEffect.Send send) {
@@ -469,7 +496,7 @@ public final class SessionHost implements Machine {
                     message.name() + " of " + send.body().encodedBytes() + " bytes");
             return;
         }
-        int number = session.part.machine().messageNumber(message);
+        int number = message.number();
         turn.send(
                 address,
                 new SealedMessage(

@@ -1,5 +1,6 @@
 package io.omerta.protocol.session;
 
+import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayDeque;
@@ -33,7 +34,14 @@ final class SessionTable {
 
     private long filed;
 
-    SessionTable(SessionLimits limits) {
+    private final RecentSessions recent;
+
+    /** Of its node, among the recent sessions. */
+    private final int mark;
+
+    SessionTable(SessionLimits limits, RecentSessions recent, int mark) {
+        this.recent = recent;
+        this.mark = mark;
         this.limits = limits;
         this.idle = new IdleMessages(limits.idleBytesMax());
     }
@@ -56,21 +64,25 @@ final class SessionTable {
     }
 
     private static int hash(Program program, Hash id) {
-        return id.hashCode() + program.hashOfId;
+        return Mail.route(program.id, id);
     }
 
-    /** The machine that a node has in a session of a transaction, or null if it has none or several. */
+    /** The machine that a node has in the session and transaction of a message, or null if it has none or several. */
     @Nullable
-    Session findOnly(Program program, Hash id) {
+    Session findOnly(Mail mail) {
         Session only = null;
-        for (int slot = sessions.first(hash(program, id)); slot != Slots.NONE; slot = sessions.next(slot)) {
+        for (int slot = sessions.first(mail.route()); slot != Slots.NONE; slot = sessions.next(slot)) {
             Session session = sessions.get(slot);
-            if (session.part.program() == program && session.id.equals(id)) {
+            if (session.isMeantBy(mail)) {
                 if (only != null) {
                     return null;
                 }
                 only = session;
             }
+        }
+        if (only != null) {
+            only.isOnly = true;
+            recent.remember(mark, mail.route(), only);
         }
         return only;
     }
@@ -79,6 +91,7 @@ final class SessionTable {
     Session find(long number) {
         for (int slot = byNumber.first((int) number); slot != Slots.NONE; slot = byNumber.next(slot)) {
             if (byNumber.get(slot).number == number) {
+                recent.remember(mark, (int) number, byNumber.get(slot));
                 return byNumber.get(slot);
             }
         }
@@ -158,15 +171,13 @@ final class SessionTable {
     }
 
     /**
-     * Files a session by what has become of it: begun, ended, waiting to begin, or nothing at all.
+     * Files a session that does not just {@link Session#goesOn go on} by what has become of it: begun, ended, waiting to begin, or nothing at all.
      *
      * @return a session that had to give way to it, or null
      */
     @Nullable
     Session file(Session session) {
-        if (session.isFiledAsBegun && session.hasBegun() && !session.hasEnded()) {
-            return null;
-        }
+
         remove(session);
         if (session.isInLockRoom && !session.hasBegun()) {
             // Early messages show no lock: they wait in the room that everybody has, or not at all.
@@ -196,7 +207,16 @@ final class SessionTable {
     private void add(Session session) {
         session.filedAs = filed++;
         idle.count(session, 1);
-        sessions.add(hash(session.part, session.id), session);
+        int route = hash(session.part, session.id);
+        session.table = this;
+        session.isOnly = true;
+        for (int slot = sessions.first(route); slot != Slots.NONE; slot = sessions.next(slot)) {
+            sessions.get(slot).isOnly = false;
+            session.isOnly = false;
+        }
+        recent.count(1);
+        recent.remember(mark, route, session);
+        sessions.add(route, session);
         byNumber.add((int) session.number, session);
         if (session.isInLockRoom) {
             lockRoom.add(session.opener);
@@ -207,7 +227,12 @@ final class SessionTable {
 
     private void remove(Session session) {
         if (session.filedAs >= 0) {
-            sessions.remove(hash(session.part, session.id), session);
+            int route = hash(session.part, session.id);
+            session.table = null;
+            recent.count(-1);
+            recent.forget(mark, route, session);
+            recent.forget(mark, (int) session.number, session);
+            sessions.remove(route, session);
             byNumber.remove((int) session.number, session);
             if (session.isInLockRoom) {
                 lockRoom.remove(session.opener);

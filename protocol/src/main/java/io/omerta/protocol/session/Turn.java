@@ -1,5 +1,7 @@
 package io.omerta.protocol.session;
 
+import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.Execution;
@@ -26,7 +28,7 @@ final class Turn {
     final Stepper stepper;
     final Referee referee;
 
-    final NodeSurroundings surroundings = new NodeSurroundings(this);
+    final NodeSurroundings surroundings;
     long nowNanos;
     Answers answers = Answers.UNKEPT;
     /** Whether the input is a message for several machines of the node. */
@@ -56,7 +58,8 @@ final class Turn {
     /** The bodies of the blocks that were appended, in order. */
     final List<Struct> appended = new ArrayList<>(0);
 
-    Turn(Execution execution, @Nullable KnownResults results) {
+    Turn(Execution execution, @Nullable KnownResults results, Hasher hasher, Verifier verifier) {
+        this.surroundings = new NodeSurroundings(this, hasher, verifier);
         this.stepper = new Stepper(execution, results);
         this.referee = new Referee(new Stepper(execution));
     }
@@ -64,14 +67,17 @@ final class Turn {
     Turn begin(long timeNanos, Answers given) {
         nowNanos = timeNanos;
         answers = given;
-        calls.clear();
-        called = 0;
+
         effects = 0;
         changing = false;
         isForSeveral = false;
-        touched.clear();
-        ended.clear();
-        appended.clear();
+        if (calls.size() + touched.size() + ended.size() + appended.size() > 0) {
+            called = 0;
+            calls.clear();
+            touched.clear();
+            ended.clear();
+            appended.clear();
+        }
         return this;
     }
 

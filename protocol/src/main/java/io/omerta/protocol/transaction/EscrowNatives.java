@@ -127,7 +127,7 @@ public final class EscrowNatives {
      * these but those that are decided just now. Of a lock that is recorded and is being raised, it is what is added.
      */
     private long reserved(NativeCall at, List<Block> blocks, Hash session) {
-        PeerId owner = blocks.get(0).owner();
+        PeerId owner = blocks.get(blocks.size() - 1).owner();
         Map<Hash, SessionCost> recorded = funds.costs(blocks, at.nowMillis()).orElseGet(TreeMap::new);
         Predicate<Hash> counts = other -> !other.equals(session) && !recorded.containsKey(other);
         Map<Hash, Long> heard = knowledge.lockedMicros(owner);

@@ -73,8 +73,8 @@ final class Sketch {
         if (signed) {
             fields.add(new FieldModel(MessageModel.SIGNATURE_FIELD, Type.Scalar.SIGNATURE, false, Terms.SPAN));
         }
-        MessageModel message =
-                new MessageModel(name, ROLE, List.of(ROLE), signed, RecordModel.of(name, fields, Terms.SPAN));
+        MessageModel message = new MessageModel(
+                messages.size(), name, ROLE, List.of(ROLE), signed, RecordModel.of(name, fields, Terms.SPAN));
         messages.add(message);
         return message;
     }

@@ -27,11 +27,12 @@ public record AskedNode(
                 new SegmentReader(identity.hasher(), identity.verifier(), Programs.SEGMENTS_OF_ONE_NODE),
                 new ChainStates(trust, 1),
                 SessionLimits.DEFAULT);
-        return new Turn(Execution.ADAPTIVE, null)
+        return new Turn(Execution.ADAPTIVE, null, identity.hasher(), identity.verifier())
                 .begin(nowNanos, Answers.live())
                 .surroundings
                 .of(
                         shared,
+                        identity.signer(),
                         new Session(
                                 key,
                                 Objects.requireNonNull(program.part(key.role())),

@@ -48,6 +48,7 @@ final class TypeDeclarations {
         List<MessageModel> messages = new ArrayList<>();
         for (Declaration.Message message : declarations.all(Declaration.Message.class)) {
             messages.add(new MessageModel(
+                    messages.size(),
                     message.name().text(),
                     message.sender().text(),
                     texts(message.recipients()),

@@ -29,6 +29,7 @@ public record ActorModel(
     public static final String VIEW_PEER = "peer_id";
 
     public ActorModel {
+        name = name.intern(); // a key of maps that properties read at many steps
         variables = List.copyOf(variables);
         states = List.copyOf(states);
         triggers = List.copyOf(triggers);

@@ -5,12 +5,14 @@ import java.util.List;
 /**
  * A message.
  *
+ * @param number its place among the messages of its protocol
  * @param sender role that sends it
  * @param recipients roles that receive it; {@link #EVERYONE} means every role
  * @param signed whether the payload carries its sender's signature, so that it proves to others what was said
  * @param body its payload, the signature included
  */
-public record MessageModel(String name, String sender, List<String> recipients, boolean signed, RecordModel body) {
+public record MessageModel(
+        int number, String name, String sender, List<String> recipients, boolean signed, RecordModel body) {
     /** The recipient that stands for every role. */
     public static final String EVERYONE = "Network";
 

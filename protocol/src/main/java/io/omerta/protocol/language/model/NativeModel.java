@@ -11,6 +11,9 @@ import java.util.List;
 public record NativeModel(
         String name, List<VariableModel> parameters, Type result, boolean optionalResult, String library, Span span) {
     public NativeModel {
+        // Looked up at every call.
+        name = name.intern();
+        library = library.intern();
         parameters = List.copyOf(parameters);
     }
 

@@ -88,7 +88,9 @@ final class Exchange {
             }
         }
         awaited = null;
-        askForLocksBefore(waiting, from, nowMillis);
+        if (!waiting.isEmpty()) {
+            askForLocksBefore(waiting, from, nowMillis);
+        }
         if (heldOrWaiting() - before >= MORE) {
             node.send(from, spreading.comparison(nowMillis));
         }

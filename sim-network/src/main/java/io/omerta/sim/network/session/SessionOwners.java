@@ -73,6 +73,7 @@ final class SessionOwners {
     private final Set<Hash> ended = new LinkedHashSet<>();
     private final Set<Hash> closed = new LinkedHashSet<>();
     private final WithheldFunds withheld;
+    private final boolean isMetered;
     private long salts;
 
     SessionOwners(
@@ -84,6 +85,7 @@ final class SessionOwners {
             LongSupplier nowMillis,
             Commands commands) {
         this.spec = spec;
+        this.isMetered = spec.isMetered();
         this.population = population;
         this.marks = marks;
         this.economy = economy;
@@ -122,7 +124,7 @@ final class SessionOwners {
     /** Whether a session that begins now is of version 2. */
     private boolean isOfVersion2() {
         long sinceMillis = nowMillis.getAsLong() - SessionPopulation.EPOCH_MILLIS;
-        return spec.isMetered()
+        return isMetered
                 && sinceMillis >= TimeUnit.NANOSECONDS.toMillis(spec.metered().fromNanos());
     }
 
@@ -164,14 +166,14 @@ final class SessionOwners {
                 + TimeUnit.NANOSECONDS.toMillis(spec.metered().lockNanos());
     }
 
-    /** Whether an owner may have something to do when its machine comes into a state. */
-    static boolean answer(StateModel state) {
-        return ANSWERED.contains(state.name());
+    /** What owners call it that a machine of a role comes into a state; null if they have nothing to do then. */
+    static @Nullable String arrival(String transaction, String role, StateModel state) {
+        return ANSWERED.contains(state.name()) ? (transaction + "." + role + "." + state.name()).intern() : null;
     }
 
-    /** A machine of a node has come into a state that owners {@link #answer}. */
-    void arrived(int node, SessionKey key, MachineView machine) {
-        switch (key.transaction() + "." + key.role() + "." + machine.state().name()) {
+    /** A machine of a node has come into a state that is an {@link #arrival}. */
+    void arrived(int node, SessionKey key, MachineView machine, String arrival) {
+        switch (arrival) {
             case "00.Consumer.RELEASED", "00.Consumer.FAILED", "02.Consumer.EXPIRED" -> free(node, key.session(), 0);
             case "02.Consumer.SETTLED", "02.Consumer.SETTLED_UNDER_PROTEST" -> {
                 if (Variables.of(machine, "settlement") instanceof Struct settlement

@@ -55,6 +55,7 @@ final class SessionPopulation implements PeerDirectory {
 
     private final SessionsSpec spec;
     private final Identities identities;
+    private final Map<Integer, NodeIdentity> machineIdentities = new LinkedHashMap<>();
     private final @Nullable NodeIdentity[] identity;
     private final PeerIndex addresses = new PeerIndex();
 
@@ -160,7 +161,7 @@ final class SessionPopulation implements PeerDirectory {
 
     /** The identity that the machine of a provider has. */
     NodeIdentity machineOf(int provider) {
-        return identities.of((long) nodes() + provider);
+        return machineIdentities.computeIfAbsent(provider, node -> identities.of((long) nodes() + node));
     }
 
     /** Where a peer is reached, under whatever name. */

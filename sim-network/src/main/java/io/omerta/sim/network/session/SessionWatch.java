@@ -22,9 +22,7 @@ import io.omerta.sim.network.session.check.SignedBlock;
 import io.omerta.sim.network.session.check.StepAudience;
 import io.omerta.sim.network.session.check.StepWatcher;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +56,10 @@ final class SessionWatch implements NodeLifecycle {
     private final LongSupplier nowNanos;
     private final FaultyMarks faulty = new FaultyMarks();
     private final boolean[] honest;
-    private final Map<Integer, List<Hash>> signed = new LinkedHashMap<>();
-    private final long[] chainSeen;
+
+    /** By node. */
+    private final @Nullable FirstSigned[] signed;
+
     private final List<SessionListener> listeners = new ArrayList<>();
     private final TransitionCounts transitions;
     private boolean paused;
@@ -95,7 +95,7 @@ final class SessionWatch implements NodeLifecycle {
         for (int node = 0; node < honest.length; node++) {
             honest[node] = population.conduct(node) == null;
         }
-        this.chainSeen = new long[population.nodes()];
+        this.signed = new FirstSigned[population.nodes()];
     }
 
     void listen(SessionListener listener) {
@@ -206,17 +206,16 @@ final class SessionWatch implements NodeLifecycle {
         private final TransitionCounts.Counter counter;
 
         /** By state. */
-        private final boolean[] isAnswered;
+        private final @Nullable String[] arrivals;
 
         WatchedRole(String transaction, ActorModel actor) {
             this.actor = actor;
             this.audience = new StepAudience(watchers, transaction, actor, showsAll);
             this.uncheckedAudience = new StepAudience(counters, transaction, actor, showsAll);
             this.counter = transitions.of(actor);
-            this.isAnswered = new boolean[actor.states().size()];
-            for (int state = 0; state < isAnswered.length; state++) {
-                isAnswered[state] = SessionOwners.answer(actor.states().get(state));
-            }
+            this.arrivals = actor.states().stream()
+                    .map(state -> SessionOwners.arrival(transaction, actor.name(), state))
+                    .toArray(String[]::new);
         }
     }
 
@@ -231,21 +230,19 @@ final class SessionWatch implements NodeLifecycle {
         return roles.get(roles.size() - 1);
     }
 
-    private final class WatchedMachine implements SessionObserver.Steps {
-        private final int node;
-        private final SessionKey key;
-        private final SessionBook.Entry entry;
+    /** One object with its entry, since every step reads both. */
+    private final class WatchedMachine extends SessionBook.Entry implements SessionObserver.Steps {
         private @Nullable WatchedRole role;
         private int state = -1;
 
         WatchedMachine(int node, SessionKey key) {
-            this.node = node;
-            this.key = key;
-            this.entry = (honest[node] ? book : unchecked).entry(node, population.peer(node), key);
+            (honest[node] ? book : unchecked).super(node, population.peer(node), key);
         }
 
         @Override
         public void stepped(Step step) {
+            int node = node();
+            SessionKey key = key();
             MachineView machine = step.after();
             boolean hasArrived = state != machine.stateNumber();
             state = machine.stateNumber();
@@ -259,11 +256,12 @@ final class SessionWatch implements NodeLifecycle {
             role.counter.count(step.effects());
             if (!honest[node] && population.conduct(node) != null) {
                 faulty.count(node, key.session(), step.outcome());
-            } else if (entry.file(now, step, honest[node] ? role.audience : role.uncheckedAudience)) {
+            } else if (file(now, step, honest[node] ? role.audience : role.uncheckedAudience)) {
                 marks.took(step.input());
             }
-            if (hasArrived && role.isAnswered[state]) {
-                owners.arrived(node, key, machine);
+            String arrival = hasArrived ? role.arrivals[state] : null;
+            if (arrival != null) {
+                owners.arrived(node, key, machine, arrival);
             }
             owners.stepped(node, key, step);
             for (int i = 0; i < listeners.size(); i++) {
@@ -278,30 +276,32 @@ final class SessionWatch implements NodeLifecycle {
      * @param fromTheStart whether the node may have built it anew
      */
     void chainIs(int node, Chain chain, boolean fromTheStart) {
-        if (!honest[node] || !fromTheStart && chain.height() == chainSeen[node]) {
+        if (!honest[node]) {
             return;
         }
-        List<Hash> known = signed.computeIfAbsent(node, any -> new ArrayList<>());
-        long before = population.chain(node).height();
-        long first = fromTheStart || chainSeen[node] == 0 ? before + 1 : chainSeen[node] + 1;
-        for (long height = first; height <= chain.height(); height++) {
+        FirstSigned known = signed[node];
+        if (known == null) {
+            known = new FirstSigned(population.chain(node).height());
+            signed[node] = known;
+        }
+        for (long height = known.lookUpTo(chain.height(), fromTheStart); height <= chain.height(); height++) {
             Block block = chain.blockAt(height);
             Hash hash = chain.hashAt(height);
             if (block != null && hash != null) {
-                int place = (int) (height - before - 1);
-                see(new SignedBlock(nowNanos.getAsLong(), node, population.peer(node), block), hash, known, place);
+                see(
+                        new SignedBlock(nowNanos.getAsLong(), node, block.owner(), block),
+                        hash,
+                        known.putIfAbsent(height, hash));
             }
         }
-        chainSeen[node] = chain.height();
     }
 
-    private void see(SignedBlock block, Hash hash, List<Hash> known, int place) {
-        if (place == known.size()) {
-            known.add(hash);
+    private void see(SignedBlock block, Hash hash, @Nullable Hash first) {
+        if (first == null) {
             for (SessionCheck check : checks) {
                 check.signed(block);
             }
-        } else if (!known.get(place).equals(hash)) {
+        } else if (!first.equals(hash)) {
             for (SessionCheck check : checks) {
                 check.forked(block);
             }

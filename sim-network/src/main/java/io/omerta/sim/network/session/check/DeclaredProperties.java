@@ -34,6 +34,7 @@ public final class DeclaredProperties implements SessionCheck {
 
     private final PropertyEvaluator evaluator;
     private final int oneIn;
+    private final boolean remembers;
     private final Findings findings = new Findings();
 
     /** @param oneIn of how many sessions one is looked at, at least 1 */
@@ -46,6 +47,7 @@ public final class DeclaredProperties implements SessionCheck {
         transactions.forEach(transaction -> roles.put(transaction.model().id().intern(), rolesOf(transaction)));
         this.evaluator = new PropertyEvaluator(hasher, verifier, execution);
         this.oneIn = oneIn;
+        this.remembers = execution != Execution.INTERPRETED;
     }
 
     private static Map<String, Role> rolesOf(TransactionSpec transaction) {
@@ -106,13 +108,21 @@ public final class DeclaredProperties implements SessionCheck {
         if (role == null || !isLookedAt(step.key().session())) {
             return;
         }
+        boolean isFirst = true;
         for (int i = 0; i < role.invariants.size(); i++) {
             Invariant invariant = role.invariants.get(i);
             if (!invariant.sight.isTouchedBy(step)) {
                 continue;
             }
-            if (evaluator.evaluate(invariant.property, step.session().get(), role.visible)
-                    instanceof PropertySpec.Verdict.Holds) {
+            if (invariant.sight.isOfNothing() && heldBefore(step)) {
+                findings.held(1);
+                continue;
+            }
+            PropertySpec.Verdict verdict = isFirst
+                    ? evaluator.evaluate(invariant.property, step.session().get(), role.visible)
+                    : evaluator.evaluateAlso(invariant.property);
+            isFirst = false;
+            if (verdict instanceof PropertySpec.Verdict.Holds) {
                 findings.held(1);
             } else {
                 findings.expect(
@@ -121,6 +131,14 @@ public final class DeclaredProperties implements SessionCheck {
                         () -> invariant.property.model().name() + " after " + step);
             }
         }
+    }
+
+    /** Whether all invariants are known to hold of the other machines of a session. The interpreter takes nothing for known. */
+    private boolean heldBefore(SessionStep step) {
+        return remembers
+                && findings.violations() == 0
+                && step.session() instanceof SessionBook.Group group
+                && group.hasOnlyGrown();
     }
 
     private boolean isLookedAt(Hash session) {

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class SessionBook {
     private record Name(String transaction, Hash session) {}
 
-    /** A machine; it is in the book once it has left its initial state. */
-    public final class Entry {
+    /** A machine; it is in the book once it has left its initial state. Who keeps more of each may extend it. */
+    public class Entry {
         private final int node;
         private final SessionKey key;
         private final PeerId peer;
@@ -36,7 +36,7 @@ public final class SessionBook {
 
         private @Nullable Group group;
 
-        private Entry(int node, PeerId peer, SessionKey key) {
+        protected Entry(int node, PeerId peer, SessionKey key) {
             this.node = node;
             this.peer = peer;
             this.key = key;
@@ -100,6 +100,7 @@ public final class SessionBook {
                     machine = earlier.machine;
                     joined.entries.set(i, this);
                     joined.byRole = null;
+                    joined.hasLostOne = true;
                     return joined;
                 }
             }
@@ -155,9 +156,16 @@ public final class SessionBook {
     }
 
     /** The machines of one session of one transaction. */
-    private static final class Group implements Supplier<Map<String, List<Instance>>> {
+    static final class Group implements Supplier<Map<String, List<Instance>>> {
         private final List<Entry> entries = new ArrayList<>();
         private @Nullable Map<String, List<Instance>> byRole;
+
+        private boolean hasLostOne;
+
+        /** Whether there were others before the latest, and none of them was ever taken out or replaced. */
+        boolean hasOnlyGrown() {
+            return entries.size() > 1 && !hasLostOne;
+        }
 
         void add(Entry entry) {
             entries.add(entry);
@@ -176,7 +184,7 @@ public final class SessionBook {
         }
 
         void remove(Predicate<Entry> isGone) {
-            entries.removeIf(isGone);
+            hasLostOne |= entries.removeIf(isGone);
             byRole = null;
         }
 

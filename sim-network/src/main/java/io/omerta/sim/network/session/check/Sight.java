@@ -19,9 +19,16 @@ final class Sight {
     private final PropertyScope.Reads reads;
     final int[] variables;
 
+    /** By state: whether it is told from the others. */
+    private final boolean[] isTold;
+
     private Sight(ActorModel actor, PropertyScope.Reads reads) {
         this.actor = actor;
         this.reads = reads;
+        this.isTold = new boolean[actor.states().size()];
+        for (int state = 0; state < isTold.length; state++) {
+            isTold[state] = reads.tells(actor.states().get(state).name());
+        }
         this.variables = IntStream.range(0, actor.variables().size())
                 .filter(variable -> reads.isOfEverything() || reads.fields().contains(FIRST_VARIABLE + variable))
                 .toArray();
@@ -41,13 +48,17 @@ final class Sight {
         if (reads.isOfEverything()) {
             return Interest.ALL;
         }
-        Predicate<StateModel> isTold = state -> reads.tells(state.name());
-        return Interest.arrivals(isTold)
-                .andLeaving(isTold)
+        Predicate<StateModel> told = state -> reads.tells(state.name());
+        return Interest.arrivals(told)
+                .andLeaving(told)
                 .andSetting(IntStream.of(variables)
                         .mapToObj(place -> actor.variables().get(place).name())
                         .toList())
                 .andOn(Interest.Occasion.FIRST_STEP);
+    }
+
+    boolean isOfNothing() {
+        return !reads.isOfAnything();
     }
 
     boolean isTouchedBy(SessionStep step) {
@@ -61,8 +72,6 @@ final class Sight {
                 return true;
             }
         }
-        return step.isArrival()
-                && (reads.tells(before.state().name())
-                        || reads.tells(after.state().name()));
+        return step.isArrival() && (isTold[before.stateNumber()] || isTold[after.stateNumber()]);
     }
 }

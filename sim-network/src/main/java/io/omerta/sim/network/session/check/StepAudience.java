@@ -1,6 +1,9 @@
 package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.language.model.ActorModel;
+import io.omerta.protocol.language.model.MessageModel;
+import io.omerta.protocol.language.model.OperationModel;
+import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.MachineView;
@@ -32,6 +35,7 @@ public final class StepAudience {
     private final long bitsOfVariables;
     private final long[] onVariable;
     private final String[] messages;
+    private final long bitsOfMessages;
     private final long[] onMessage;
 
     /**
@@ -77,9 +81,31 @@ public final class StepAudience {
                 .distinct()
                 .map(String::intern)
                 .toArray(String[]::new);
+        this.bitsOfMessages = bitsOfSent(role, List.of(messages));
         this.onMessage = List.of(messages).stream()
                 .mapToLong(message -> who(interest -> interest.sent().contains(message)))
                 .toArray();
+    }
+
+    /** As {@link Step#sent}, of the messages of these names that a role can send. */
+    private static long bitsOfSent(ActorModel role, List<String> names) {
+        long bits = 0;
+        for (TransitionModel transition : role.transitions()) {
+            TransitionModel.Branch otherwise = transition.otherwise();
+            bits |= bitsOfSent(transition.then(), names) | (otherwise == null ? 0 : bitsOfSent(otherwise, names));
+        }
+        return bits;
+    }
+
+    private static long bitsOfSent(TransitionModel.Branch branch, List<String> names) {
+        long bits = 0;
+        for (OperationModel operation : branch.operations()) {
+            MessageModel sent = operation instanceof OperationModel.Send send
+                    ? send.message()
+                    : operation instanceof OperationModel.Broadcast broadcast ? broadcast.message() : null;
+            bits |= sent != null && names.contains(sent.name()) ? Step.bitOf(sent.number()) : 0;
+        }
+        return bits;
     }
 
     private long on(Occasion occasion) {
@@ -100,12 +126,17 @@ public final class StepAudience {
      * @param before null if the machine had not begun
      * @param assigned as {@link Step#assigned}, since then
      */
-    @SuppressWarnings("ReferenceEquality") // names of messages are interned
     long of(@Nullable MachineView before, long assigned, Step step) {
         long bits = always | ofChange(before, assigned, step.after());
         if (step.input() instanceof MachineInput.Triggered) {
             bits |= onTrigger;
         }
+        return (step.sent() & bitsOfMessages) != 0 || step.mayAppendOrFault() ? bits | ofEffects(step) : bits;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // names of messages are interned
+    private long ofEffects(Step step) {
+        long bits = 0;
         List<MachineEffect> effects = step.effects();
         for (int i = 0; i < effects.size(); i++) {
             if (effects.get(i) instanceof MachineEffect.Send send) {

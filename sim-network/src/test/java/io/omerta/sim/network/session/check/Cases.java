@@ -77,6 +77,35 @@ final class Cases {
                     ImportSource.none())
             .requireModel());
 
+    /** Its invariant is about consumers alone, and false without one. */
+    static final TransactionSpec ATTENDED = TransactionSpec.compile(Checker.check(
+                    Source.of(
+                            "attended.omt",
+                            """
+            transaction 00 "Attended"
+            actor Consumer (
+                trigger begin() in [IDLE]
+                state IDLE initial idle
+                state THERE idle
+                state GONE terminal
+                trigger end() in [THERE]
+                IDLE -> THERE on begin
+                THERE -> GONE on end
+            )
+            actor Witness (
+                trigger begin() in [IDLE]
+                state IDLE initial idle
+                state THERE idle
+                state GONE terminal
+                trigger end() in [THERE]
+                IDLE -> THERE on begin
+                THERE -> GONE on end
+            )
+            invariant HasAConsumer "For tests" ( LENGTH(Consumer) > 0 )
+            """),
+                    ImportSource.none())
+            .requireModel());
+
     /** A consumer that takes any settlement. */
     static final TransactionSpec CREDULOUS_SETTLEMENT = TransactionSpec.compile(Checker.check(
                     Source.of(
@@ -195,6 +224,17 @@ final class Cases {
     static SessionStep settledBy(SessionBook book, int node, Hash settlement) {
         SessionKey key = new SessionKey("02", SESSION, "Consumer");
         return believed(book, node, 0, key, CREDULOUS_SETTLEMENT.machine("Consumer"), settlement);
+    }
+
+    /** A machine of {@link #ATTENDED} begins. */
+    static SessionStep attends(SessionBook book, int node, String role) {
+        return step(
+                book,
+                node,
+                0,
+                new SessionKey("00", SESSION, role),
+                ATTENDED.machine(role),
+                new MachineInput.Triggered("begin", List.of()));
     }
 
     /** The session of a credulous consumer of a node begins. */

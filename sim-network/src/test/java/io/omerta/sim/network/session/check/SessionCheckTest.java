@@ -443,4 +443,23 @@ class SessionCheckTest {
         assertEquals(1, looks.findings().checked());
         assertEquals(0, looksAway.findings().checked());
     }
+
+    @Test
+    void anInvariantThatIsFalseCountsForEachMachineThatBeginsWhateverItsRole() {
+        DeclaredProperties check = new DeclaredProperties(List.of(Cases.ATTENDED), HASHER, VERIFIER, 1);
+        check.stepped(Cases.attends(book, 1, "Witness"));
+        check.stepped(Cases.attends(book, 2, "Witness"));
+        assertEquals(2, check.findings().violations());
+    }
+
+    @Test
+    void anInvariantAboutOtherRolesIsLookedAtAgainOnceAMachineIsGone() {
+        DeclaredProperties check = new DeclaredProperties(List.of(Cases.ATTENDED), HASHER, VERIFIER, 1);
+        check.stepped(Cases.attends(book, 1, "Consumer"));
+        check.stepped(Cases.attends(book, 2, "Witness"));
+        assertEquals("0 violations in 2 checks", check.findings().toString());
+        book.forget(1);
+        check.stepped(Cases.attends(book, 3, "Witness"));
+        assertEquals(1, check.findings().violations());
+    }
 }
