@@ -170,6 +170,8 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
+              <!-- Else Java generates classes at the first use of each "+" of texts, in every command anew. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
           <executions>

@@ -314,6 +314,20 @@ class LauncherTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"simulated, --json, true", "ed25519, --json, false", "simulated, --set=workload.signer=ed25519, false"})
+    void loopsOfSessionsAreLeftPlainUnlessSignaturesAreReal(String signer, String argument, boolean plain)
+            throws Exception {
+        Files.writeString(home.resolve("scenario.yaml"), "workload: {type: sessions, signer: " + signer + "}");
+
+        Ended ended = await(new ProcessBuilder(home.resolve("omerta").toString(), "run", "scenario.yaml", argument)
+                .directory(home.toFile())
+                .start());
+
+        assertTrue(ended.out().contains("-XX:FreqInlineSize=60"), ended.out());
+        assertEquals(plain, ended.out().contains("-XX:LoopUnrollLimit=0"), ended.out());
+    }
+
+    @ParameterizedTest
     @CsvSource({"-Xmx16m", "-Xmx16m -XX:+UseSerialGC", "-Xmx16m -XX:+UseG1GC"})
     void theSettingsForSessionsLetJavaStartWithASmallHeap(String options) throws Exception {
         Files.writeString(home.resolve("scenario.yaml"), "workload: {type: sessions}");
