@@ -3,12 +3,14 @@ package io.omerta.sim.kernel;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The pool in which pending events live: one cell of eight longs each, so that an event costs one or two cache lines
- * and no object. Freed cells are used again last in, first out, while they are still in the cache.
+ * and no object. Freed cells are used again last in, first out, while they are still in the cache. Events that are due soon have cells of their own: a few hundred messages under way would else
+ * be strewn among a hundred thousand timers, each on another page of memory.
  */
 final class EventCells {
     /** Type number of an event that was cancelled but still stands in the queue. */
@@ -26,22 +28,59 @@ final class EventCells {
     private static final int C = 5;
     private static final int SOURCE = 6;
 
-    static final int MAX_SLOTS = (Integer.MAX_VALUE - 64) / CELL;
+    /** {@link #BRIEF} or {@link #LASTING}; a cell keeps it for good. */
+    private static final int TERM = 7;
+
+    private static final int BRIEF = 0;
+    private static final int LASTING = 1;
+
+    /** Longer than most messages take, and shorter than most timeouts. */
+    private static final long BRIEF_NANOS_MAX = 2_000_000_000;
+
+    /** So many neighbouring cells have the same term. */
+    private static final int BLOCK = 64;
+
+    static final int MAX_SLOTS = (Integer.MAX_VALUE - 64) / CELL & -BLOCK;
     static final long MAX_COUNTER = (1L << 48) - 1;
 
-    private long[] words = new long[BASE + 64 * CELL];
+    private long[] words = new long[BASE + BLOCK * CELL];
 
     /** The handles that free cells will have: whoever takes one only writes to it, and does not wait for memory. */
-    private long[] free = new long[64];
+    private static final class Free {
+        private long[] handles = new long[BLOCK];
+        private int count;
 
-    private int freeCount;
+        void add(long handle) {
+            if (count == handles.length) {
+                handles = Arrays.copyOf(handles, 2 * count);
+            }
+            handles[count++] = handle;
+        }
+    }
+
+    private final Free brief = new Free();
+    private final Free lasting = new Free();
     private int used;
     private @Nullable Object @Nullable [] bodies;
 
     /** Fills a cell and gives its handle, whose lower half is the slot. */
     long allocate(
-            long time, int source, long counter, int type, int target, long a, long b, long c, @Nullable Object body) {
-        long handle = freeCount > 0 ? free[--freeCount] : grownSlot();
+            long now,
+            long time,
+            int source,
+            long counter,
+            int type,
+            int target,
+            long a,
+            long b,
+            long c,
+            @Nullable Object body) {
+        int term = time - now <= BRIEF_NANOS_MAX ? BRIEF : LASTING;
+        Free free = freeOf(term);
+        if (free.count == 0) {
+            addBlock(term);
+        }
+        long handle = free.handles[--free.count];
         int slot = (int) handle;
         long[] w = words;
         int at = BASE + slot * CELL;
@@ -58,7 +97,11 @@ final class EventCells {
         return handle;
     }
 
-    private int grownSlot() {
+    private Free freeOf(long term) {
+        return term == BRIEF ? brief : lasting;
+    }
+
+    private void addBlock(int term) {
         int capacity = (words.length - BASE) / CELL;
         if (used == capacity) {
             if (capacity == MAX_SLOTS) {
@@ -67,7 +110,12 @@ final class EventCells {
             int larger = (int) Math.min(MAX_SLOTS, capacity * 2L);
             words = Arrays.copyOf(words, BASE + larger * CELL);
         }
-        return used++;
+        for (int slot = used + BLOCK - 1; slot >= used; slot--) {
+            words[BASE + slot * CELL + TERM] = term;
+            words[BASE + slot * CELL + COUNTER_AND_TYPE] = CANCELLED; // so that no handle fits it yet
+            freeOf(term).add(slot);
+        }
+        used += BLOCK;
     }
 
     private void setBody(int slot, Object body) {
@@ -88,10 +136,7 @@ final class EventCells {
         if (bodies != null && slot < bodies.length) {
             bodies[slot] = null;
         }
-        if (freeCount == free.length) {
-            free = Arrays.copyOf(free, free.length * 2);
-        }
-        free[freeCount++] = handle(slot);
+        freeOf(words[BASE + slot * CELL + TERM]).add(handle(slot));
     }
 
     void markCancelled(int slot) {
@@ -129,7 +174,7 @@ final class EventCells {
     /** As {@link #time}, but brings the whole cell into the cache: an array need not begin where a line does. */
     long fetchTime(int slot) {
         int at = BASE + slot * CELL;
-        return words[at + TIME] | words[at + SOURCE] >>> 63; // no source is negative
+        return words[at + TIME] | words[at + TERM] >>> 63; // no term is negative
     }
 
     long counter(int slot) {
@@ -168,12 +213,14 @@ final class EventCells {
 
     /** Slots of the pending events of a type, ordered by (source, counter). */
     int[] pendingOfType(int type) {
-        if (freeCount == used) {
+        if (brief.count + lasting.count == used) {
             return new int[0];
         }
         BitSet freed = new BitSet(used);
-        for (int i = 0; i < freeCount; i++) {
-            freed.set((int) free[i]);
+        for (Free free : List.of(brief, lasting)) {
+            for (int i = 0; i < free.count; i++) {
+                freed.set((int) free.handles[i]);
+            }
         }
         return IntStream.range(0, used)
                 .filter(slot -> !freed.get(slot) && type(slot) == type)

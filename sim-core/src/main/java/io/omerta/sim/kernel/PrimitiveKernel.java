@@ -77,7 +77,7 @@ public final class PrimitiveKernel implements EventKernel {
             throw new IllegalStateException("an event was scheduled while pending events were being visited");
         }
         long counter = nextCounter(source);
-        long handle = cells.allocate(timeNanos, source, counter, type, target, a, b, c, body);
+        long handle = cells.allocate(now, timeNanos, source, counter, type, target, a, b, c, body);
         queue.insert(timeNanos, EventQueue.entry(source, (int) handle));
         return handle;
     }
