@@ -26,8 +26,18 @@ public interface Effects {
      */
     void startTimer(long timer, long delayNanos);
 
+    /** The same; the host may note it in the room given, which is the same for all uses of that name. */
+    default void startTimer(RunningTimers room, long timer, long delayNanos) {
+        startTimer(timer, delayNanos);
+    }
+
     /** Stops a timer; nothing happens if none of that name runs. */
     void cancelTimer(long timer);
+
+    /** The same for one that was started with room. */
+    default void cancelTimer(RunningTimers room, long timer) {
+        cancelTimer(timer);
+    }
 
     /** Appends an entry to the journal. Messages sent later wait until it is durable. */
     void append(byte[] entry);

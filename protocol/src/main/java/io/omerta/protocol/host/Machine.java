@@ -20,4 +20,17 @@ public interface Machine {
     default void onMessage(long nowNanos, int from, Parcel message, Effects effects) {
         on(nowNanos, new Input.MessageReceived(from, message), effects);
     }
+
+    /**
+     * Whether a host may note timers in the room that comes with them, so that neither it nor the machine has to search for one. Not
+     * so for a machine that passes on the effects of another: it might name a timer without its room.
+     */
+    default boolean lendsRoomForTimers() {
+        return false;
+    }
+
+    /** Takes {@link Input.TimerFired} of a timer that was noted in room of this machine. */
+    default void onTimer(long nowNanos, RunningTimers room, long timer, Effects effects) {
+        on(nowNanos, new Input.TimerFired(timer), effects);
+    }
 }

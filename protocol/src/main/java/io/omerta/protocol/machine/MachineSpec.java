@@ -55,6 +55,12 @@ public final class MachineSpec {
         return initial;
     }
 
+    /** Whether its initial state has neither a timeout nor a transition that it might take by itself. */
+    public boolean restsAtFirst() {
+        State first = states[initial.state];
+        return first.timers == 0 && first.autos.transitions.length == 0;
+    }
+
     /**
      * Takes one input. A pure function of its arguments and of what the surroundings answer; faults, refused inputs and
      * unanswered questions are effects, never exceptions.

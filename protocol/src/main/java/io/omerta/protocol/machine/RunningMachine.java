@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A machine that a {@link Stepper} changes in place. Its variables are copied only if somebody has taken its {@link #configuration}
- * since they were last written. Not to be looked at during a step, and not for use by several threads.
+ * since they were last written. Not to be looked at during a step, and not for use by several threads. A host that keeps
+ * more for each machine may extend it.
  */
-public final class RunningMachine implements MachineView {
+public class RunningMachine implements MachineView {
     MachineSpec spec;
     int state;
     StateModel stateModel;
@@ -32,7 +33,7 @@ public final class RunningMachine implements MachineView {
         become(spec, spec.initial());
     }
 
-    void become(MachineSpec of, Configuration configuration) {
+    final void become(MachineSpec of, Configuration configuration) {
         spec = of;
         state = configuration.state;
         stateModel = configuration.state();
@@ -55,27 +56,27 @@ public final class RunningMachine implements MachineView {
     }
 
     @Override
-    public ActorModel actor() {
+    public final ActorModel actor() {
         return spec.model();
     }
 
     @Override
-    public StateModel state() {
+    public final StateModel state() {
         return stateModel;
     }
 
     @Override
-    public int stateNumber() {
+    public final int stateNumber() {
         return state;
     }
 
     @Override
-    public Value variable(int slot) {
+    public final Value variable(int slot) {
         return store[slot];
     }
 
     /** Whether messages wait for a later state. */
-    public boolean hasWaiting() {
+    public final boolean hasWaiting() {
         return waiting.length > 0;
     }
 
@@ -86,7 +87,7 @@ public final class RunningMachine implements MachineView {
 
     /** The same object until a step changes something. */
     @Override
-    public Configuration configuration() {
+    public final Configuration configuration() {
         if (last == null || !isLast) {
             last = new Configuration(spec.model(), state, store, armed, expired, composed, waiting, last);
             isLast = true;

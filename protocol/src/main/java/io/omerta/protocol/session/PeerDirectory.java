@@ -13,4 +13,9 @@ public interface PeerDirectory {
     default int addressOr(PeerId peer, int otherwise) {
         return address(peer).orElse(otherwise);
     }
+
+    /** An equal id; where there is one, the object that others have too, which is then compared without being read. */
+    default PeerId shared(PeerId peer) {
+        return peer;
+    }
 }

@@ -9,6 +9,7 @@ import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.KnownResults;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Hash;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public final class Programs {
     private final EnvelopeWriter writer;
     private final KnownResults results;
     private final int segmentsMax;
+    private final boolean restAtFirst;
     final RecentSessions recent = new RecentSessions();
     private Engine engine = Engine.FAST;
     private long opened;
@@ -44,6 +46,9 @@ public final class Programs {
         this.segments = new SegmentReader(hasher, verifier, segmentsMax);
         this.writer = new EnvelopeWriter(hasher);
         this.segmentsMax = segmentsMax;
+        this.restAtFirst = Arrays.stream(programs)
+                .flatMap(program -> Arrays.stream(program.parts))
+                .allMatch(part -> part.machine().restsAtFirst());
     }
 
     /**
@@ -89,6 +94,7 @@ public final class Programs {
     /** The same, run by another engine than {@link Engine#FAST}. */
     public Programs runBy(Engine other) {
         engine = other;
+
         spare = null;
         return this;
     }
@@ -96,6 +102,14 @@ public final class Programs {
     /** Whether the reference repeats the steps of a machine that is opened now. */
     boolean compares(Hash session) {
         return engine.compares(session, opened++);
+    }
+
+    /**
+     * Whether each name of a timer belongs to one machine for good. The number of a machine that comes to nothing passes to the next, so
+     * that none may have a timer before an input has moved it. The reference knows timers by their names alone.
+     */
+    boolean lendRoomForTimers() {
+        return restAtFirst && engine != Engine.REFERENCE;
     }
 
     /** A parcel as the engine takes it: the reference takes nothing but its bytes. */

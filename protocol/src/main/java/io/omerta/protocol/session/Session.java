@@ -2,6 +2,7 @@ package io.omerta.protocol.session;
 
 import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.envelope.ReplayWindow;
+import io.omerta.protocol.host.RunningTimers;
 import io.omerta.protocol.machine.RunningMachine;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -9,9 +10,23 @@ import java.util.Arrays;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One machine of a node with what its host keeps for it. */
-final class Session {
+/** One machine of a node with what its host keeps for it: one object, since every input reads both. */
+final class Session extends RunningMachine {
     private static final long[] NO_DEADLINES = {};
+
+    /** Room for its timers, which is what a simulation finds when one fires. */
+    final class Timers extends RunningTimers {
+        Session session() {
+            return Session.this;
+        }
+    }
+
+    // What is its alone stands first: Java's collector moves objects in this order, and so keeps them near.
+    final Timers timers = new Timers();
+    final ReplayWindow window = new ReplayWindow();
+
+    /** How many messages it has sent, by the number of their type. */
+    private final int[] sent;
 
     final SessionKey key;
     final Hash id;
@@ -33,9 +48,6 @@ final class Session {
 
     /** Distinguishes it from all others of the node, for the names of timers; negative before its first step. */
     long number = -1;
-
-    final RunningMachine machine;
-    final ReplayWindow window = new ReplayWindow();
 
     /** How often the machine drew random bytes. */
     long draws;
@@ -71,9 +83,6 @@ final class Session {
     /** The state that the message which began it has led to; empty until then. */
     private String opening = "";
 
-    /** How many messages it has sent, by the number of their type. */
-    private final int[] sent;
-
     Session(
             SessionKey key,
             Program.Part part,
@@ -81,6 +90,7 @@ final class Session {
             PeerId self,
             SessionObserver observer,
             boolean isCompared) {
+        super(part.machine());
         this.key = key;
         this.id = key.session();
         this.part = part;
@@ -90,7 +100,6 @@ final class Session {
         this.observer = observer.stepsOf(key);
         this.isCompared = isCompared;
         this.sent = new int[part.program().messages()];
-        this.machine = new RunningMachine(part.machine());
     }
 
     /** Whether a message is of its session and transaction. */
@@ -100,12 +109,12 @@ final class Session {
 
     /** Whether it was begun: until then it is only a place where early messages wait. */
     boolean hasBegun() {
-        return !machine.state().initial();
+        return !state().initial();
     }
 
     /** Whether anything of it is remembered: that it is under way, that it has ended, or messages that came too early. */
     boolean isKept() {
-        return hasBegun() || hasEnded() || (!isInLockRoom && machine.hasWaiting());
+        return hasBegun() || hasEnded() || (!isInLockRoom && hasWaiting());
     }
 
     /** Whether it is filed as under way, and still is. */
@@ -114,16 +123,16 @@ final class Session {
     }
 
     void open() {
-        opening = machine.state().name();
+        opening = state().name();
     }
 
     /** Whether nothing has come of it since another peer began it, so that little is lost with it. */
     boolean isOnlyOpened() {
-        return !isOwn && !isInLockRoom && !hasActed && machine.state().name().equals(opening);
+        return !isOwn && !isInLockRoom && !hasActed && state().name().equals(opening);
     }
 
     boolean hasEnded() {
-        return machine.state().terminal();
+        return state().terminal();
     }
 
     /** A number not used before for messages of a type. */

@@ -15,6 +15,7 @@ import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.host.RunningTimers;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineEffect;
@@ -26,6 +27,8 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructuralHash;
+import io.omerta.protocol.wire.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -131,13 +134,13 @@ public final class SessionHost implements Machine {
     public @Nullable Configuration configuration(SessionKey key) {
         Program.Part part = part(key.transaction(), key.role());
         Session session = part == null ? null : sessions.find(part, key.session());
-        return session == null ? null : session.machine.configuration();
+        return session == null ? null : session.configuration();
     }
 
     /** Adds the machines of all sessions to the hash of a node's state. */
     public void addTo(StructuralHash hash) {
         for (Session session : sessions.begun()) {
-            Fingerprint machine = session.machine.configuration().fingerprint();
+            Fingerprint machine = session.configuration().fingerprint();
             hash.add(session.number).add(machine.high()).add(machine.low());
         }
     }
@@ -169,12 +172,29 @@ public final class SessionHost implements Machine {
         programs.giveBack(turn);
     }
 
+    @Override
+    public boolean lendsRoomForTimers() {
+        return programs.lendRoomForTimers();
+    }
+
+    @Override
+    public void onTimer(long nowNanos, RunningTimers room, long timer, Effects effects) {
+        if (!effects.keepsEntries() && room instanceof Session.Timers own && own.session().table == sessions) {
+            Turn turn = programs.borrowTurn().begin(nowNanos, Answers.UNKEPT);
+            expire(turn, own.session(), timer);
+            follow(turn).carryOut(effects);
+            programs.giveBack(turn);
+        } else {
+            on(nowNanos, new Input.TimerFired(timer), effects);
+        }
+    }
+
     /** @throws IllegalArgumentException if the journal was written by another version of the program */
     private void restore(long nowNanos, List<byte[]> journal, Effects effects) {
         journal.forEach(entry -> programs.giveBack(replay(entry)));
         for (Session session : sessions.begun()) {
             session.forEachArmed(timer -> effects.startTimer(
-                    timerName(session, timer), Math.max(0, session.deadlineNanos(timer) - nowNanos)));
+                    session.timers, timerName(session, timer), Math.max(0, session.deadlineNanos(timer) - nowNanos)));
         }
     }
 
@@ -211,7 +231,7 @@ public final class SessionHost implements Machine {
         if (input instanceof Input.MessageReceived message) {
             receive(turn, message.parcel());
         } else if (input instanceof Input.TimerFired fired) {
-            expire(turn, fired.timer());
+            expire(turn, sessions.find(fired.timer() % SESSIONS_EVER), fired.timer());
         } else if (input instanceof Input.Command command) {
             obey(turn, command);
         }
@@ -335,13 +355,9 @@ public final class SessionHost implements Machine {
         }
     }
 
-    private void expire(Turn turn, long name) {
+    private void expire(Turn turn, @Nullable Session session, long name) {
         int timer = (int) (name / SESSIONS_EVER);
-        long number = name % SESSIONS_EVER;
-        Session session = programs.recent.guess(mark, (int) number);
-        if (session == null || session.table != sessions || session.number != number) {
-            session = sessions.find(number);
-        }
+
         if (session == null || !session.disarm(timer)) {
             observer.refused(SessionRefusal.NO_TIMER, Long.toString(name));
         } else {
@@ -352,7 +368,7 @@ public final class SessionHost implements Machine {
     private void obey(Turn turn, Input.Command input) {
         SessionCommand command = SessionCommand.of(input);
         if (command instanceof SessionCommand.Trigger trigger) {
-            trigger(turn, trigger);
+            trigger(turn, withSharedPeers(trigger));
         } else if (command instanceof SessionCommand.Record record
                 && record.body().encodedBytes() <= Block.BODY_BYTES_MAX
                 && !record.body().shape().name().equals(Block.GENESIS)) {
@@ -361,6 +377,12 @@ public final class SessionHost implements Machine {
         } else {
             observer.refused(SessionRefusal.BAD_COMMAND, input.name());
         }
+    }
+
+    private SessionCommand.Trigger withSharedPeers(SessionCommand.Trigger read) {
+        List<Value> arguments = new ArrayList<>(read.arguments());
+        arguments.replaceAll(argument -> argument instanceof PeerId peer ? directory.shared(peer) : argument);
+        return new SessionCommand.Trigger(read.session(), read.trigger(), arguments);
     }
 
     private void compose(Turn turn, Turn.Call call) {
@@ -399,7 +421,7 @@ public final class SessionHost implements Machine {
         }
         Session displaced = session.goesOn() ? null : sessions.file(session);
         if (displaced != null) {
-            displaced.forEachArmed(timer -> turn.cancelTimer(timerName(displaced, timer)));
+            displaced.forEachArmed(timer -> turn.cancelTimer(displaced.timers, timerName(displaced, timer)));
             observer.displaced(displaced.key);
         }
         if (isNew && !session.isKept() && turn.appended.size() == blocks) {
@@ -422,8 +444,8 @@ public final class SessionHost implements Machine {
         Surroundings surroundings = turn.surroundings.of(node, signer, session);
         long draws = session.draws;
         TakenStep step = session.isCompared
-                ? turn.referee.step(session.machine, input, surroundings)
-                : turn.stepper.step(session.machine, input, surroundings);
+                ? turn.referee.step(session, input, surroundings)
+                : turn.stepper.step(session, input, surroundings);
         int idleBytes = limits.idleBytesMax() == 0 ? 0 : IdleMessages.cost(step);
         if (idleBytes > 0) {
             if (!turn.answers.areEarlier() && !turn.isForSeveral && sessions.idle.refuses(session, step, idleBytes)) {
@@ -463,10 +485,10 @@ public final class SessionHost implements Machine {
             if (turn.answers.areEarlier()) {
                 session.keepDeadline(arm.timer(), deadlineNanos);
             }
-            turn.startTimer(timerName(session, arm.timer()), deadlineNanos - turn.nowNanos);
+            turn.startTimer(session.timers, timerName(session, arm.timer()), deadlineNanos - turn.nowNanos);
         } else if (effect instanceof MachineEffect.CancelTimer cancel) {
             session.disarm(cancel.timer());
-            turn.cancelTimer(timerName(session, cancel.timer()));
+            turn.cancelTimer(session.timers, timerName(session, cancel.timer()));
         } else if (effect instanceof MachineEffect.Compose compose) {
             session.hasActed = true;
             turn.call(new Turn.Call(session.key.session(), compose));

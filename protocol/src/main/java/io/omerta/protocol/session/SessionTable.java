@@ -18,7 +18,8 @@ final class SessionTable {
     /** Those that have begun and those that wait to, by session and transaction. */
     private final Slots<Session> sessions = new Slots<>();
 
-    private final Slots<Session> byNumber = new Slots<>();
+    /** Null until one is asked for by its number, which a host that borrows room for timers does not. */
+    private @Nullable Slots<Session> byNumber;
 
     /** Those that wait to begin, the oldest first. */
     private final List<Session> pending = new ArrayList<>();
@@ -89,9 +90,15 @@ final class SessionTable {
 
     @Nullable
     Session find(long number) {
+        if (byNumber == null) {
+            byNumber = new Slots<>();
+            for (Session session : sessions.all()) {
+                byNumber.add((int) session.number, session);
+            }
+        }
         for (int slot = byNumber.first((int) number); slot != Slots.NONE; slot = byNumber.next(slot)) {
             if (byNumber.get(slot).number == number) {
-                recent.remember(mark, (int) number, byNumber.get(slot));
+
                 return byNumber.get(slot);
             }
         }
@@ -217,7 +224,9 @@ final class SessionTable {
         recent.count(1);
         recent.remember(mark, route, session);
         sessions.add(route, session);
-        byNumber.add((int) session.number, session);
+        if (byNumber != null) {
+            byNumber.add((int) session.number, session);
+        }
         if (session.isInLockRoom) {
             lockRoom.add(session.opener);
         } else if (!session.isOwn) {
@@ -231,9 +240,11 @@ final class SessionTable {
             session.table = null;
             recent.count(-1);
             recent.forget(mark, route, session);
-            recent.forget(mark, (int) session.number, session);
+
             sessions.remove(route, session);
-            byNumber.remove((int) session.number, session);
+            if (byNumber != null) {
+                byNumber.remove((int) session.number, session);
+            }
             if (session.isInLockRoom) {
                 lockRoom.remove(session.opener);
             } else if (!session.isOwn) {

@@ -2,8 +2,9 @@ package io.omerta.protocol.session;
 
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
+import io.omerta.protocol.envelope.SealedMessage;
 import io.omerta.protocol.host.Effects;
-import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.host.RunningTimers;
 import io.omerta.protocol.machine.Execution;
 import io.omerta.protocol.machine.KnownResults;
 import io.omerta.protocol.machine.MachineEffect;
@@ -41,7 +42,10 @@ final class Turn {
     private int called;
 
     /** For each effect its message, or null if it is of a timer. */
-    private @Nullable Parcel[] messages = new Parcel[8];
+    private @Nullable SealedMessage[] messages = new SealedMessage[8];
+
+    /** For each effect of a timer the room that is lent for it. */
+    private RunningTimers[] rooms = new RunningTimers[messages.length];
 
     /** For each effect two: the address or the name of the timer, and the delay or {@link #CANCELLED}. */
     private long[] numbers = new long[2 * messages.length];
@@ -107,21 +111,23 @@ final class Turn {
         return called < calls.size() ? calls.get(called++) : null;
     }
 
-    void send(int to, Parcel message) {
+    void send(int to, SealedMessage message) {
         then(message, to, 0);
     }
 
-    void startTimer(long name, long delayNanos) {
+    void startTimer(RunningTimers room, long name, long delayNanos) {
         then(null, name, delayNanos);
+        rooms[effects - 1] = room;
     }
 
-    void cancelTimer(long name) {
-        then(null, name, CANCELLED);
+    void cancelTimer(RunningTimers room, long name) {
+        startTimer(room, name, CANCELLED);
     }
 
-    private void then(@Nullable Parcel message, long subject, long delayNanos) {
+    private void then(@Nullable SealedMessage message, long subject, long delayNanos) {
         if (effects == messages.length) {
             messages = Arrays.copyOf(messages, 2 * effects);
+            rooms = Arrays.copyOf(rooms, 2 * effects);
             numbers = Arrays.copyOf(numbers, 4 * effects);
         }
         messages[effects] = message;
@@ -132,14 +138,14 @@ final class Turn {
 
     void carryOut(Effects host) {
         for (int i = 0; i < effects; i++) {
-            Parcel message = messages[i];
+            SealedMessage message = messages[i];
             if (message != null) {
                 messages[i] = null;
                 host.send((int) numbers[2 * i], message);
             } else if (numbers[2 * i + 1] == CANCELLED) {
-                host.cancelTimer(numbers[2 * i]);
+                host.cancelTimer(rooms[i], numbers[2 * i]);
             } else {
-                host.startTimer(numbers[2 * i], numbers[2 * i + 1]);
+                host.startTimer(rooms[i], numbers[2 * i], numbers[2 * i + 1]);
             }
         }
     }

@@ -6,6 +6,7 @@ import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.host.Rejection;
+import io.omerta.protocol.host.RunningTimers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,6 +40,12 @@ final class HostedNode implements Effects {
 
     private final RunningTimers timers = new RunningTimers();
     private long runs;
+
+    /** Not where nodes restart: to cancel what is noted in borrowed room takes a search of all pending events. */
+    private boolean borrowsRoom;
+
+    /** In its own room and in borrowed room. */
+    private int runningTimers;
 
     /** Commands that have arrived but may still have to wait for the end of a pause. */
     private final Map<Long, Input.Command> commands = new LinkedHashMap<>();
@@ -78,6 +85,7 @@ final class HostedNode implements Effects {
 
     void start(Machine fresh) {
         machine = fresh;
+        borrowsRoom = !keepsEntries() && fresh.lendsRoomForTimers();
         give(new Input.Start(
                 journal.stream().map(entry -> entry.bytes().clone()).toList()));
     }
@@ -87,7 +95,11 @@ final class HostedNode implements Effects {
         machine = null;
         waiting.clear();
         waitingMessages = 0;
+        if (runningTimers > timers.count()) {
+            host.cancelTimersOf(self);
+        }
         timers.clear(host::cancelTimer);
+        runningTimers = 0;
         commands.values().forEach(command -> host.lose(self, command));
         commands.clear();
     }
@@ -116,13 +128,29 @@ final class HostedNode implements Effects {
         }
     }
 
-    void timerRanOut(long run, Input.TimerFired fired) {
-        int place = timers.named(fired.timer());
-        // It may have been replaced or cancelled while it waited at a paused node.
-        if (place != RunningTimers.NONE && timers.run(place) == run) {
-            timers.remove(place);
-            give(fired);
+    /** A timer that was replaced or cancelled while it waited at a paused node is not found, and comes to nothing. */
+    void timerRanOut(long run, @Nullable Object body) {
+        if (body instanceof Input.TimerFired fired) {
+            int place = timers.named(fired.timer());
+            if (place != RunningTimers.NONE && timers.run(place) == run) {
+                forget(timers, place);
+                give(fired);
+            }
+        } else if (body instanceof RunningTimers room && machine != null) {
+            int place = room.startedAs(run);
+            if (place != RunningTimers.NONE) {
+                long timer = room.name(place);
+                forget(room, place);
+                inCall = true;
+                machine.onTimer(host.clockNanos(self), room, timer, this);
+                inCall = false;
+            }
         }
+    }
+
+    private void forget(RunningTimers room, int place) {
+        room.remove(place);
+        runningTimers--;
     }
 
     /** Keeps a command; gives the number to take it with. */
@@ -192,24 +220,40 @@ final class HostedNode implements Effects {
 
     @Override
     public void startTimer(long timer, long delayNanos) {
+        startTimer(timers, timer, delayNanos);
+    }
+
+    @Override
+    public void startTimer(RunningTimers lent, long timer, long delayNanos) {
         if (!mayAct()) {
             return;
         }
-        cancelTimer(timer);
-        if (timers.count() == limits.maxTimers()) {
+        cancelTimer(lent, timer);
+        if (runningTimers == limits.maxTimers()) {
             host.reject(self, Rejection.TOO_MANY_TIMERS);
             return;
         }
+        RunningTimers room = borrowsRoom ? lent : timers;
         long run = runs++;
-        timers.add(timer, run, host.startTimer(self, delayNanos, run, new Input.TimerFired(timer)));
+        runningTimers++;
+        room.add(
+                timer,
+                run,
+                host.startTimer(self, delayNanos, run, room == timers ? new Input.TimerFired(timer) : room));
     }
 
     @Override
     public void cancelTimer(long timer) {
-        int place = mayAct() ? timers.named(timer) : RunningTimers.NONE;
+        cancelTimer(timers, timer);
+    }
+
+    @Override
+    public void cancelTimer(RunningTimers lent, long timer) {
+        RunningTimers room = borrowsRoom ? lent : timers;
+        int place = mayAct() ? room.named(timer) : RunningTimers.NONE;
         if (place != RunningTimers.NONE) {
-            host.cancelTimer(timers.handle(place));
-            timers.remove(place);
+            host.cancelTimer(room.handle(place));
+            forget(room, place);
         }
     }
 

@@ -12,7 +12,6 @@ import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,8 +75,7 @@ public final class SimHost {
 
         messageKind = network.messageKind(kind, new Delivery());
         startKind = network.timerKind(kind + ": start", (node, unused) -> startAt(node));
-        timerKind = network.timerKindWithBody(kind + ": timer", (node, run, fired) -> at(node).timerRanOut(
-                        run, (Input.TimerFired) Objects.requireNonNull(fired)));
+        timerKind = network.timerKindWithBody(kind + ": timer", (node, run, body) -> at(node).timerRanOut(run, body));
         durabilityKind = network.timerKind(kind + ": entry durable", (node, unused) -> at(node).oldestEntryIsDurable());
         commandKind = network.timerKind(kind + ": command taken", (node, number) -> at(node).takeCommand(number));
         commandType =
@@ -243,12 +241,20 @@ public final class SimHost {
         listener.onEmitted(kernel.now(), node, event, detail);
     }
 
-    long startTimer(int node, long delayNanos, long run, Input.TimerFired fired) {
-        return network.startTimer(node, timerKind, delayNanos, run, fired);
+    long startTimer(int node, long delayNanos, long run, Object body) {
+        return network.startTimer(node, timerKind, delayNanos, run, body);
     }
 
     void cancelTimer(long handle) {
         network.cancelTimer(handle);
+    }
+
+    void cancelTimersOf(int node) {
+        kernel.forEachPending(timerKind, (handle, time, source, target, a, b, c, body) -> {
+            if (target == node) {
+                cancelTimer(handle);
+            }
+        });
     }
 
     void startDurability(int node) {

@@ -5,6 +5,7 @@ import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.host.RunningTimers;
 import io.omerta.protocol.session.SessionHost;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,17 @@ final class HonestNode implements Machine {
     @Override
     public void onMessage(long nowNanos, int from, Parcel message, Effects effects) {
         machine.onMessage(nowNanos, from, message, effects);
+        showChain(false);
+    }
+
+    @Override
+    public boolean lendsRoomForTimers() {
+        return machine.lendsRoomForTimers();
+    }
+
+    @Override
+    public void onTimer(long nowNanos, RunningTimers room, long timer, Effects effects) {
+        machine.onTimer(nowNanos, room, timer, effects);
         showChain(false);
     }
 

@@ -1,15 +1,15 @@
-package io.omerta.sim.network.host;
+package io.omerta.protocol.host;
 
-import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * The timers of one machine that run, by open addressing. Names with the same lower half lie side by side: a node names the timers
- * of one session so, and starts and stops them together.
+ * What a host notes of timers that run, by open addressing. Names with the same lower half lie side by side: a node names the timers
+ * of one session so, and starts and stops them together. A part of a machine may extend it, to lend its host room for the timers of
+ * that part, see {@link Machine#lendsRoomForTimers}; only the host reads and writes it.
  */
-final class RunningTimers {
+public class RunningTimers {
     /** Stands where there is no timer. */
-    static final int NONE = -1;
+    public static final int NONE = -1;
 
     /** One more than the number of a timer's start, by which one that was replaced is known; 0 in a free place. */
     private static final int RUN = 0;
@@ -17,23 +17,26 @@ final class RunningTimers {
     /** By which the machine knows it. */
     private static final int NAME = 1;
 
-    /** By which the network stops it. */
+    /** By which the host stops it. */
     private static final int HANDLE = 2;
 
     private static final int WORDS = 3;
 
-    /** One less than the places. */
-    private int mask = 3;
+    /** Two free places, shared by all who have not had a timer yet. */
+    private static final long[] UNUSED = new long[2 * WORDS];
 
-    private long[] words = new long[WORDS * (mask + 1)];
+    /** One less than the places. */
+    private int mask = 1;
+
+    private long[] words = UNUSED;
     private int count;
 
-    int count() {
+    public final int count() {
         return count;
     }
 
     /** Place of the timer of a name, or {@link #NONE}. */
-    int named(long name) {
+    public final int named(long name) {
         for (int place = home(name); isTaken(place); place = after(place)) {
             if (words[WORDS * place + NAME] == name) {
                 return place;
@@ -42,11 +45,25 @@ final class RunningTimers {
         return NONE;
     }
 
-    long run(int place) {
+    /** Place of the timer of a start, or {@link #NONE}; looks at them all. */
+    public final int startedAs(long run) {
+        for (int place = 0; place <= mask; place++) {
+            if (run(place) == run) {
+                return place;
+            }
+        }
+        return NONE;
+    }
+
+    public final long name(int place) {
+        return words[WORDS * place + NAME];
+    }
+
+    public final long run(int place) {
         return words[WORDS * place + RUN] - 1;
     }
 
-    long handle(int place) {
+    public final long handle(int place) {
         return words[WORDS * place + HANDLE];
     }
 
@@ -54,8 +71,12 @@ final class RunningTimers {
      * @param name of none that runs
      * @param run at least 0
      */
-    void add(long name, long run, long handle) {
-        if (2 * ++count > mask + 1) {
+    public final void add(long name, long run, long handle) {
+        if (words == UNUSED) {
+            words = new long[UNUSED.length];
+        }
+        // A search ends at a free place; in a large table about every second one is.
+        if (++count > Math.min(mask, mask / 2 + 2)) {
             grow();
         }
         put(name, run, handle);
@@ -87,7 +108,7 @@ final class RunningTimers {
     }
 
     /** Those behind it move up where they may (Knuth 6.4, algorithm R). */
-    void remove(int place) {
+    public final void remove(int place) {
         int free = place;
         for (int next = after(free); isTaken(next); next = after(next)) {
             long name = words[WORDS * next + NAME];
@@ -101,13 +122,14 @@ final class RunningTimers {
     }
 
     /** Forgets all, and gives the handle of each. */
-    void clear(LongConsumer handles) {
+    public final void clear(LongConsumer handles) {
         for (int place = 0; place <= mask; place++) {
             if (isTaken(place)) {
                 handles.accept(handle(place));
             }
         }
-        Arrays.fill(words, 0);
+        words = UNUSED;
+        mask = 1;
         count = 0;
     }
 

@@ -1,4 +1,4 @@
-package io.omerta.sim.network.host;
+package io.omerta.protocol.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -25,7 +25,9 @@ class RunningTimersTest {
                 runs.put(name, run);
             } else {
                 assertEquals(List.of(started, -started), List.of(timers.run(place), timers.handle(place)));
+                assertEquals(name, timers.name(timers.startedAs(started)));
                 timers.remove(place);
+                assertEquals(RunningTimers.NONE, timers.startedAs(started));
             }
             assertEquals(runs.size(), timers.count());
         }
@@ -38,5 +40,12 @@ class RunningTimersTest {
                 stopped.stream().sorted().toList());
         assertEquals(0, timers.count());
         runs.keySet().forEach(name -> assertEquals(RunningTimers.NONE, timers.named(name)));
+    }
+
+    @Test
+    void aTimerInOneTableIsInNoOther() {
+        new RunningTimers().add(7, 0, 0);
+
+        assertEquals(RunningTimers.NONE, new RunningTimers().named(7));
     }
 }
