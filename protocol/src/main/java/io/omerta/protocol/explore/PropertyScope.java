@@ -24,17 +24,11 @@ public final class PropertyScope {
     public static final class Reads {
         private boolean everything;
         private boolean everyState;
-        private boolean named;
 
         /** Places of fields of the view but the state's. */
         private final Set<Integer> fields = new LinkedHashSet<>();
 
         private final Set<String> states = new LinkedHashSet<>();
-
-        /** Whether the instances are looked at at all. */
-        public boolean isOfAnything() {
-            return named;
-        }
 
         /** Whether any difference may matter. */
         public boolean isOfEverything() {
@@ -106,8 +100,7 @@ public final class PropertyScope {
         } else if (term instanceof Term.CallBuiltin call && isOverElements(call.builtin())) {
             look(call.arguments().get(0), true);
             call.arguments().subList(1, call.arguments().size()).forEach(part -> look(part, false));
-        } else if (term instanceof Term.Instances instances) {
-            of(instances.actor().name()).named = true;
+
         } else {
             parts(term).forEach(part -> look(part, false));
         }
@@ -160,7 +153,7 @@ public final class PropertyScope {
                 && record.fields().get(STATE_FIELD).name().equals(ActorModel.VIEW_STATE);
     }
 
-    private static List<Term> parts(Term term) {
+    static List<Term> parts(Term term) {
         if (term instanceof Term.FieldOf field) {
             return List.of(field.target());
         } else if (term instanceof Term.ElementOf element) {

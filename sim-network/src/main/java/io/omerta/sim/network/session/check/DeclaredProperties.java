@@ -2,6 +2,7 @@ package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
+import io.omerta.protocol.explore.Exemption;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.Execution;
 import io.omerta.protocol.machine.PropertyEvaluator;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * their ids.
  */
 public final class DeclaredProperties implements SessionCheck {
-    private record Invariant(PropertySpec property, Sight sight) {}
+    private record Invariant(PropertySpec property, Sight sight, Exemption exemption) {}
 
     /**
      * @param sight of all invariants together
@@ -64,7 +65,11 @@ public final class DeclaredProperties implements SessionCheck {
         for (int role = 0; role < actors.size(); role++) {
             List<Invariant> ofRole = new ArrayList<>();
             for (int i = 0; i < invariants.size(); i++) {
-                ofRole.add(new Invariant(invariants.get(i), sights.get(i).get(role)));
+                PropertySpec invariant = invariants.get(i);
+                ofRole.add(new Invariant(
+                        invariant,
+                        sights.get(i).get(role),
+                        new Exemption(invariant.model().condition(), actors.get(role))));
             }
             byName.put(actors.get(role).name().intern(), new Role(together.get(role), ofRole, visible));
         }
@@ -114,7 +119,7 @@ public final class DeclaredProperties implements SessionCheck {
             if (!invariant.sight.isTouchedBy(step)) {
                 continue;
             }
-            if (invariant.sight.isOfNothing() && heldBefore(step)) {
+            if (heldBefore(step) && invariant.exemption.covers(step.machine())) {
                 findings.held(1);
                 continue;
             }
@@ -133,7 +138,7 @@ public final class DeclaredProperties implements SessionCheck {
         }
     }
 
-    /** Whether all invariants are known to hold of the other machines of a session. The interpreter takes nothing for known. */
+    /** Whether all invariants are known to have held before a step. The interpreter takes nothing for known. */
     private boolean heldBefore(SessionStep step) {
         return remembers
                 && findings.violations() == 0

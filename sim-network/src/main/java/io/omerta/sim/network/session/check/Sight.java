@@ -57,10 +57,6 @@ final class Sight {
                 .andOn(Interest.Occasion.FIRST_STEP);
     }
 
-    boolean isOfNothing() {
-        return !reads.isOfAnything();
-    }
-
     boolean isTouchedBy(SessionStep step) {
         MachineView before = step.before();
         MachineView after = step.machine();
