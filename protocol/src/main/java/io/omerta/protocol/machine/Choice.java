@@ -6,12 +6,17 @@ import org.objectweb.asm.Opcodes;
 
 /** The transitions that leave one state on one input, in the order in which they are tried. */
 final class Choice extends Tiered {
-    final Transition[] transitions;
-    private final boolean isEmpty;
+    /** Shared, so that finding it empty does not wait for memory. */
+    private static final Choice NONE = new Choice(new Transition[0]);
 
-    Choice(Transition[] transitions) {
+    final Transition[] transitions;
+
+    private Choice(Transition[] transitions) {
         this.transitions = transitions;
-        this.isEmpty = transitions.length == 0;
+    }
+
+    static Choice of(Transition[] transitions) {
+        return transitions.length == 0 ? NONE : new Choice(transitions);
     }
 
     /**
@@ -20,7 +25,7 @@ final class Choice extends Tiered {
      * @return that branch, or null if there is none
      */
     Transition.@Nullable Branch take(Frame frame) {
-        if (isEmpty) {
+        if (this == NONE) {
             return null;
         }
         Routine routine = routine(frame);

@@ -33,7 +33,7 @@ final class State {
             return transitions.length + collects.length == 0
                     ? UNMATCHED.get(otherwise.ordinal())
                     : new Reception(
-                            transitions.length == 0 ? null : new Choice(transitions),
+                            transitions.length == 0 ? null : Choice.of(transitions),
                             collects.length == 0 ? NONE : collects,
                             null);
         }
@@ -74,22 +74,15 @@ final class State {
             Unmatched[] unmatched,
             Composition[] compositions) {
         this.name = name;
-        this.autos = new Choice(autos);
+        this.autos = Choice.of(autos);
         this.onlyCollects = Arrays.stream(autos).allMatch(auto -> auto.collect != null);
         this.receptions = new Reception[onMessage.length];
         Arrays.setAll(receptions, message -> Reception.of(onMessage[message], collects[message], unmatched[message]));
-        this.onTrigger = choices(onTrigger);
-        this.timeouts = new Choice(timeouts);
+        this.onTrigger = Arrays.stream(onTrigger).map(Choice::of).toArray(Choice[]::new);
+        this.timeouts = Choice.of(timeouts);
         this.timers = Arrays.stream(timeouts)
                 .mapToLong(timeout -> 1L << timeout.timer)
                 .reduce(0, (a, b) -> a | b);
         this.compositions = compositions;
-    }
-
-    private static Choice[] choices(Transition[][] byInput) {
-        Choice none = new Choice(new Transition[0]);
-        return Arrays.stream(byInput)
-                .map(transitions -> transitions.length == 0 ? none : new Choice(transitions))
-                .toArray(Choice[]::new);
     }
 }

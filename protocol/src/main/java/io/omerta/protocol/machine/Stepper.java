@@ -69,8 +69,10 @@ public final class Stepper {
         frame.begin(surroundings, of);
         step.begin(of, input);
         try {
+            int state = of.state;
             take(input);
-            if (frame.expired != 0 || of.waiting.length > 0) {
+            // No message waits for the state in which a machine was at rest.
+            if (frame.expired != 0 || (of.state != state && of.waiting.length > 0)) {
                 settle(input);
             }
         } catch (RuntimeException failure) {

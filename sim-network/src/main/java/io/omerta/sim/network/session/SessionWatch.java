@@ -284,7 +284,7 @@ final class SessionWatch implements NodeLifecycle {
             known = new FirstSigned(population.chain(node).height());
             signed[node] = known;
         }
-        for (long height = known.lookUpTo(chain.height(), fromTheStart); height <= chain.height(); height++) {
+        for (long height = known.lookUpTo(chain, fromTheStart); height <= chain.height(); height++) {
             Block block = chain.blockAt(height);
             Hash hash = chain.hashAt(height);
             if (block != null && hash != null) {

@@ -10,6 +10,8 @@ import java.util.Map;
 /** No two honest parties, whatever their roles, ever hold different final results of one session (S4). */
 public final class OneResult implements SessionCheck {
     private final Variable lock = new Variable("lock_hash");
+    private final Variable attestation = new Variable("attestation");
+    private final Variable settlement = new Variable("settlement_hash");
     private final Map<Hash, Value> locks = new LinkedHashMap<>();
     private final Map<Hash, Value> attestations = new LinkedHashMap<>();
     private final Map<Hash, Value> settlements = new LinkedHashMap<>();
@@ -53,13 +55,13 @@ public final class OneResult implements SessionCheck {
         } else if (step.enters("Provider", "SESSION_COMPLETE")
                 || step.enters("Consumer", "SESSION_ENDED")
                 || step.enters("Witness", "DONE")) {
-            compare(step, attestations, Variables.of(step.machine(), "attestation"));
+            compare(step, attestations, attestation.in(step.machine()));
         } else if (step.isOf("02")
                 && (step.settles("Consumer")
                         || step.settles("Provider")
                         || step.enters("Witness", "AWAITING_ACKNOWLEDGEMENTS")
                         || step.enters("Witness", "CLOSED"))) {
-            compare(step, settlements, Variables.of(step.machine(), "settlement_hash"));
+            compare(step, settlements, settlement.in(step.machine()));
         }
     }
 
