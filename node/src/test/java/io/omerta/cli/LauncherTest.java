@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real launcher around a stand-in build, which copies a jar that prints its arguments. */
 @DisabledOnOs(OS.WINDOWS)
@@ -41,6 +43,9 @@ class LauncherTest {
             cp stand-in.jar node/target/omerta.jar
             """;
 
+    private static final String SAMPLE = "scenarios/version-1/happy-path.yaml";
+    private static final String PREPARING = "preparing omerta";
+
     @TempDir
     Path folder;
 
@@ -55,6 +60,9 @@ class LauncherTest {
             }
             if (List.of(arguments).contains("fill")) {
                 fill();
+            }
+            if (List.of(arguments).contains("--out")) { // the run whose classes are archived
+                System.exit(new File(arguments[1]).length() == 0 ? 0 : 1);
             }
             System.exit(arguments.length);
         }
@@ -367,6 +375,49 @@ class LauncherTest {
         builder.environment().merge("PATH", javaBin, (path, bin) -> bin + ":" + path);
 
         assertEquals(0, await(builder.start()).code());
+    }
+
+    @Test
+    void classesAreArchivedOnceForEachProgramAndTakenFromThere() throws Exception {
+        writeSample("");
+        assertTrue(await(start(home.resolve("omerta"))).err().contains(PREPARING));
+
+        Ended next = await(start(home.resolve("omerta"), "run", "scenario.yaml"));
+        assertEquals("", next.err());
+        assertTrue(next.out().contains("-XX:SharedArchiveFile=" + home), next.out());
+
+        writeStandIn(home.resolve("node/target/omerta.jar"));
+        assertTrue(await(start(home.resolve("omerta"))).err().contains(PREPARING));
+    }
+
+    @Test
+    void anArchiveThatCannotBeMadeIsNeitherUsedNorTriedAgain() throws Exception {
+        writeSample("fails");
+        assertEquals(0, await(start(home.resolve("omerta"))).code());
+
+        Ended next = await(start(home.resolve("omerta"), "run", "scenario.yaml"));
+
+        assertEquals("", next.err());
+        assertFalse(next.out().contains("SharedArchiveFile"), next.out());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xmx40g", "-Xshare:off", "-XX:+UseG1GC"})
+    void anArchiveThatDoesNotFitTheOptionsIsPassedOverInSilence(String options) throws Exception {
+        writeSample("");
+        await(start(home.resolve("omerta")));
+        ProcessBuilder builder = new ProcessBuilder(home.resolve("omerta").toString());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("OMERTA_JAVA_OPTS", options);
+
+        assertEquals(new Ended(0, home + " []\n", ""), await(builder.start()));
+    }
+
+    /** The stand-in fails at one that is not empty. */
+    private void writeSample(String text) throws IOException {
+        assertTrue(Files.exists(projectFolder().resolve(SAMPLE)));
+        Files.createDirectories(home.resolve(SAMPLE).getParent());
+        Files.writeString(home.resolve(SAMPLE), text);
     }
 
     private List<String> builds() throws IOException {
