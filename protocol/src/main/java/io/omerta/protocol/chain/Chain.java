@@ -246,6 +246,11 @@ public final class Chain {
         return new Backwards<>(last, link -> link.head);
     }
 
+    /** Length of the encoding that a segment of all kept blocks would have. */
+    public long segmentBytes() {
+        return ChainSegment.beginning((int) (height - firstHeight + 1)).length + bytes;
+    }
+
     /** All kept blocks up to a height, or null if it is not one of theirs or they are too many for one segment. */
     public @Nullable VerifiedSegment beginningUpTo(long toHeight) {
         Chain last = linkAt(toHeight);

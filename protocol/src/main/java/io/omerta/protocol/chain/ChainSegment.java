@@ -80,7 +80,7 @@ public record ChainSegment(List<Block> blocks) {
     }
 
     /** What stands before so many blocks in the encoding. */
-    private static byte[] beginning(int blocks) {
+    static byte[] beginning(int blocks) {
         CanonicalEncoder encoder = new CanonicalEncoder(FRAME_BYTES_MAX);
         int listAt =
                 encoder.append(Struct.of(CODEC.type().shape(), ValueList.EMPTY)).length()

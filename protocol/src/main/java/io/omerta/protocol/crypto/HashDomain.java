@@ -36,7 +36,7 @@ public final class HashDomain {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof HashDomain that && label.equals(that.label);
+        return this == other || (other instanceof HashDomain that && label.equals(that.label));
     }
 
     @Override

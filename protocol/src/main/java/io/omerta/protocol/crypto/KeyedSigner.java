@@ -100,7 +100,7 @@ final class KeyedSigner implements Signer {
         long w7 = odd(w5, w6);
         return claimed != null && claimed.hasWords(w0, w1, w2, w3, w4, w5, w6, w7)
                 ? claimed
-                : new Signature(w0, w1, w2, w3, w4, w5, w6, w7);
+                : Signature.ofWords(w0, w1, w2, w3, w4, w5, w6, w7);
     }
 
     private static long even(long beforeLast, long last) {

@@ -37,7 +37,12 @@ public final class SimulatedIdentities {
             numbers.put(peerId, signers.size());
             signers.add(new KeyedSigner(peerId, hasher.hash(SECRET, name).toByteArray()));
         }
-        return signers.get(numbers.of(peerId));
+        return signerOf(peerId);
+    }
+
+    /** @param peer of an identity that exists */
+    Signer signerOf(PeerId peer) {
+        return signers.get(numbers.of(peer));
     }
 
     /** Verifies signatures of the identities that exist. */

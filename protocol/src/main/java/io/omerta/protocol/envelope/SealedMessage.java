@@ -7,6 +7,7 @@ import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
+import io.omerta.protocol.wire.Sketch;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructuralHash;
 import java.util.Arrays;
@@ -124,16 +125,11 @@ public final class SealedMessage implements Parcel, Mail {
         hash.add(writer.buffer(), from, from + length);
     }
 
-    /** A signature stands for the payload that it covers. */
     @Override
     public void addValueTo(StructuralHash hash) {
-        hash.add(form.mark).add(session.word(0)).add(sender.word(0)).add(recipient.word(0));
-        if (form.message.signed() && body.get(body.size() - 1) instanceof Signature signed) {
-            hash.add(signed.word(0));
-        } else {
-            hash.add(body);
-        }
-        hash.add(sequence);
+        // Ids are hashes already, so that they can share a word.
+        hash.add(form.mark + 3 * session.word(0) + 5 * sender.word(0) + 7 * recipient.word(0));
+        hash.add(((long) Sketch.of(body) << Integer.SIZE) + sequence);
     }
 
     @Override

@@ -42,11 +42,6 @@ record Evidence(Hasher hasher, Verifier verifier) implements Surroundings {
     }
 
     @Override
-    public Hash hashBeginning(HashDomain domain, Struct struct, StructShape shorter) {
-        return hasher.hashBeginning(domain, struct, shorter);
-    }
-
-    @Override
     public Signature sign(Hash hash) {
         throw unanswerable("a key");
     }
@@ -54,6 +49,11 @@ record Evidence(Hasher hasher, Verifier verifier) implements Surroundings {
     @Override
     public boolean verify(PeerId signer, Hash hash, Signature signature) {
         return verifier.verify(signer, hash, signature);
+    }
+
+    @Override
+    public boolean verify(PeerId peer, HashDomain domain, Struct signed, StructShape unsigned) {
+        return verifier.verify(peer, hasher, domain, signed, unsigned);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.omerta.protocol.machine;
 
+import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Value;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -120,7 +121,11 @@ final class GeneratedClass {
                 Opcodes.GETSTATIC, NAME, "constant" + place, typeOf(constant).getDescriptor());
     }
 
+    /** Its class, or the public one that it extends where that is hidden in another package. */
     private static Type typeOf(Object constant) {
+        if (constant instanceof Signature) {
+            return Type.getType(Signature.class);
+        }
         return Type.getType(constant instanceof MethodHandle ? MethodHandle.class : constant.getClass());
     }
 

@@ -1,6 +1,7 @@
 package io.omerta.protocol.machine;
 
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Sketch;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -69,16 +70,16 @@ public final class KnownResults {
     }
 
     private int placeOf(Struct record) {
-        return (glance(record) + record.encodedBytes()) & (hashed.length - 1);
+        return Sketch.of(record) & (hashed.length - 1);
     }
 
-    /** A hash of the ends of a value, which is where sessions and signatures stand. */
+    /** A hash that reads little: of a list, only its end. */
     private static int glance(Value value) {
         if (value instanceof Words words) {
             return (int) words.word(0);
         }
-        if (value instanceof Struct struct && struct.size() > 0) {
-            return glance(struct.get(0)) + (struct.size() == 1 ? 0 : 31 * glance(struct.get(struct.size() - 1)));
+        if (value instanceof Struct struct) {
+            return Sketch.of(struct);
         }
         return value instanceof ValueList list && list.size() > 0 ? list.size() + glance(list.get(list.size() - 1)) : 0;
     }

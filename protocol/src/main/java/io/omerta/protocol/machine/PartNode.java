@@ -1,6 +1,7 @@
 package io.omerta.protocol.machine;
 
 import io.omerta.protocol.language.source.Span;
+import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -44,7 +45,10 @@ abstract class PartNode extends Node {
                 if (place >= struct.size()) {
                     throw unsigned(struct, at);
                 }
-                return struct.get(place);
+                Value field = struct.get(place);
+                return place == struct.size() - 1 && field instanceof Signature signature
+                        ? signature.detached()
+                        : field;
             }
             throw at.isNull();
         }

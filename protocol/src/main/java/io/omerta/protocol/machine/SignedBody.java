@@ -4,7 +4,6 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Value;
@@ -42,20 +41,16 @@ public final class SignedBody {
 
     /** Puts the signature of the other fields of a payload into the last place. */
     void sign(Value[] fields, Surroundings signer) {
-        fields[place] = signer.sign(signer.hash(DOMAIN, unsigned, fields));
+        fields[place] = signer.sign(DOMAIN, unsigned, fields);
     }
 
     /** Whether a payload of the message's type has the signature of a peer. */
     public boolean isSignedBy(PeerId signer, Struct body, Hasher hasher, Verifier verifier) {
-        return verifier.verify(signer, hasher.hashBeginning(DOMAIN, body, unsigned), signature(body));
+        return verifier.verify(signer, hasher, DOMAIN, body, unsigned);
     }
 
     /** The same, asked of the surroundings of a machine. */
     boolean isSignedBy(PeerId signer, Struct body, Surroundings asked) {
-        return asked.verify(signer, asked.hashBeginning(DOMAIN, body, unsigned), signature(body));
-    }
-
-    private Signature signature(Struct body) {
-        return (Signature) body.get(place);
+        return asked.verify(signer, DOMAIN, body, unsigned);
     }
 }

@@ -35,20 +35,20 @@ public interface Surroundings {
     /** The hash of a value, see {@link io.omerta.protocol.crypto.Hasher}. */
     Hash hash(HashDomain domain, Value value);
 
-    /** The hash of the struct of a shape and the first values, which need not be made for that. */
-    default Hash hash(HashDomain domain, StructShape shape, Value[] values) {
-        return hash(domain, Struct.ofFirst(shape, values));
-    }
-
-    /** The hash of {@link Struct#beginning}, which need not be made for that. */
-    default Hash hashBeginning(HashDomain domain, Struct struct, StructShape shorter) {
-        return hash(domain, struct.beginning(shorter));
-    }
-
     /** Signs as {@link #self()}. */
     Signature sign(Hash hash);
 
+    /** Signs the hash of the struct of a shape and the first values, which are not changed afterwards. */
+    default Signature sign(HashDomain domain, StructShape shape, Value[] values) {
+        return sign(hash(domain, Struct.ofFirst(shape, values)));
+    }
+
     boolean verify(PeerId signer, Hash hash, Signature signature);
+
+    /** Whether the last field of a struct is a peer's signature of the hash of its {@link Struct#beginning beginning}. */
+    default boolean verify(PeerId signer, HashDomain domain, Struct signed, StructShape unsigned) {
+        return verify(signer, hash(domain, signed.beginning(unsigned)), (Signature) signed.get(unsigned.size()));
+    }
 
     /**
      * The answer of a builtin that asks for a chain or for what is known of a peer: {@code READ} and {@code CHAIN_...}.

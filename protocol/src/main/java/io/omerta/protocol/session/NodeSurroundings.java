@@ -5,9 +5,7 @@ import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.ChainReference;
-import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerView;
-import io.omerta.protocol.chain.VerifiedSegment;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Signer;
@@ -30,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** What a machine of a node may ask, during one input. */
 final class NodeSurroundings implements Surroundings {
@@ -113,13 +110,8 @@ final class NodeSurroundings implements Surroundings {
     }
 
     @Override
-    public Hash hash(HashDomain domain, StructShape shape, Value[] values) {
-        return hasher.hash(domain, shape, values);
-    }
-
-    @Override
-    public Hash hashBeginning(HashDomain domain, Struct struct, StructShape shorter) {
-        return hasher.hashBeginning(domain, struct, shorter);
+    public Signature sign(HashDomain domain, StructShape shape, Value[] values) {
+        return signer.sign(hasher, domain, shape, values);
     }
 
     @Override
@@ -130,6 +122,11 @@ final class NodeSurroundings implements Surroundings {
     @Override
     public boolean verify(PeerId peer, Hash hash, Signature signature) {
         return verifier.verify(peer, hash, signature);
+    }
+
+    @Override
+    public boolean verify(PeerId peer, HashDomain domain, Struct signed, StructShape unsigned) {
+        return verifier.verify(peer, hasher, domain, signed, unsigned);
     }
 
     @Override
@@ -201,26 +198,15 @@ final class NodeSurroundings implements Surroundings {
 
     /** The blocks themselves, or a reference to them if they are too many for a message. */
     private ByteString segment(Hash upTo) {
-        ByteString bytes = node.limits().segmentBytesMax() == 0 ? null : written(upTo);
-        if (bytes != null && bytes.length() <= node.limits().segmentBytesMax()) {
-            return bytes;
+        Chain beginning = node.chain().endingIn(upTo);
+        if (beginning == null) {
+            throw new UnanswerableException("the own chain lacks the block " + upTo);
         }
-        long height = node.chain()
-                .heightOf(upTo)
-                .orElseThrow(() -> new UnanswerableException("the own chain lacks the block " + upTo));
-        return ByteString.ofOwned(
-                ChainReference.CODEC.encode(new ChainReference(new Checkpoint(self(), height, upTo))));
-    }
-
-    /** The blocks up to that of a hash, or null if they are too many for one segment; collected only if they are not known. */
-    private @Nullable ByteString written(Hash upTo) {
-        boolean isWhole = chain().firstHeight() == 0 && node.chain().contains(upTo);
-        ByteString known = isWhole ? node.segments().written(upTo) : null;
-        if (known != null) {
-            return known;
-        }
-        VerifiedSegment segment = node.chain().upTo(upTo);
-        return segment == null ? null : node.segments().write(segment);
+        ByteString bytes =
+                node.limits().segmentBytesMax() == 0 ? null : node.segments().write(beginning);
+        return bytes != null && bytes.length() <= node.limits().segmentBytesMax()
+                ? bytes
+                : ByteString.ofOwned(ChainReference.CODEC.encode(new ChainReference(beginning.checkpoint())));
     }
 
     private Value state(Value chain, Hash hash) {

@@ -4,7 +4,6 @@ import io.omerta.protocol.account.HeldFunds;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.PeerHead;
-import io.omerta.protocol.chain.VerifiedSegment;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.health.LastChecks;
@@ -71,7 +70,9 @@ public final class OwnChain {
         lastChecks.observe(block);
     }
 
-    private @Nullable Chain endingIn(Hash hash) {
+    /** The chain as it was when it ended in the block of a hash, or null if no such block is kept. */
+    @Nullable
+    Chain endingIn(Hash hash) {
         for (int slot = beginnings.first(hash.hashCode()); slot != Slots.NONE; slot = beginnings.next(slot)) {
             if (beginnings.get(slot).headHash().equals(hash)) {
                 return beginnings.get(slot);
@@ -112,12 +113,5 @@ public final class OwnChain {
     List<Block> allUpTo(Hash hash) {
         Chain found = endingIn(hash);
         return found == null ? null : found.blocks(found.height());
-    }
-
-    /** The same as they go into one message, or null if they are too many. */
-    @Nullable
-    VerifiedSegment upTo(Hash hash) {
-        Chain found = endingIn(hash);
-        return found == null ? null : found.beginningUpTo(found.height());
     }
 }

@@ -99,6 +99,12 @@ public final class Programs {
         return this;
     }
 
+    /** @param whether the bytes of own chains are made only when somebody looks at them, which must then be in this thread */
+    public Programs deferring(boolean whether) {
+        segments.defer(whether);
+        return this;
+    }
+
     /** Whether the reference repeats the steps of a machine that is opened now. */
     boolean compares(Hash session) {
         return engine.compares(session, opened++);

@@ -2,6 +2,7 @@ package io.omerta.protocol.session;
 
 import io.omerta.protocol.chain.Anchor;
 import io.omerta.protocol.chain.Block;
+import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.ChainSegment;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.chain.SegmentVerdict;
@@ -34,6 +35,27 @@ public final class SegmentReader {
     /** Of each owner the longest of them: the next one has the same blocks first. */
     private final Map<PeerId, Longest> longest;
 
+    private boolean defers;
+
+    /** A segment from the first block on, whose bytes nobody may ever ask for. */
+    private final class Unwritten extends ByteString.Source {
+        private final VerifiedSegment segment;
+
+        Unwritten(VerifiedSegment segment, int bytes) {
+            super(bytes);
+            this.segment = segment;
+        }
+
+        boolean isOf(SegmentReader reader) {
+            return reader == SegmentReader.this;
+        }
+
+        @Override
+        protected ByteString make() {
+            return encoded(segment);
+        }
+    }
+
     /** @param rememberedMax at least 1 */
     public SegmentReader(Hasher hasher, Verifier verifier, int rememberedMax) {
         this.verifier = new SegmentVerifier(hasher, verifier);
@@ -42,8 +64,16 @@ public final class SegmentReader {
         this.longest = new RecentlyUsed<>(rememberedMax);
     }
 
+    /** See {@link Programs#deferring}. */
+    void defer(boolean whether) {
+        defers = whether;
+    }
+
     /** The segment, if all of it is right. */
     public Optional<VerifiedSegment> read(ByteString bytes) {
+        if (bytes.source() instanceof Unwritten own && own.isOf(this)) {
+            return Optional.of(own.segment);
+        }
         Optional<VerifiedSegment> segment = known.get(bytes);
         if (segment == null) {
             segment = verify(bytes);
@@ -52,25 +82,23 @@ public final class SegmentReader {
         return segment;
     }
 
-    /** The encoding of a segment, which need not be verified again where this reader is shared. */
-    ByteString write(VerifiedSegment segment) {
-        Hash last = segment.checkpoint().hash();
-        int blocks = segment.blocks().size();
-        if (segment.head().height() >= blocks) {
-            return write(segment.segment(), last);
+    /**
+     * The encoding of all kept blocks of a chain, which need not be verified again where this reader is shared; null if they are too
+     * many for one segment.
+     */
+    @Nullable
+    ByteString write(Chain chain) {
+        boolean isWhole = chain.firstHeight() == 0;
+        ByteString bytes = isWhole ? written.get(chain.headHash()) : null;
+        VerifiedSegment segment = bytes == null ? chain.beginningUpTo(chain.height()) : null;
+        if (segment == null) {
+            return bytes;
         }
-        Longest earlier = longest.get(segment.owner());
-        boolean isLonger = earlier == null || earlier.blocks < blocks;
-        ByteString bytes =
-                earlier != null && isLonger && segment.hash(earlier.blocks - 1).equals(earlier.last)
-                        ? written.computeIfAbsent(
-                                last,
-                                hash -> ChainSegment.encodeLonger(earlier.bytes, earlier.blocks, segment.blocks()))
-                        : write(segment.segment(), last);
-        if (isLonger) {
-            longest.put(segment.owner(), new Longest(blocks, last, bytes));
+        if (!isWhole) {
+            return write(segment.segment(), chain.headHash());
         }
-        known.putIfAbsent(bytes, Optional.of(segment));
+        bytes = defers ? ByteString.deferred(new Unwritten(segment, (int) chain.segmentBytes())) : encoded(segment);
+        written.put(chain.headHash(), bytes);
         return bytes;
     }
 
@@ -86,10 +114,20 @@ public final class SegmentReader {
         return written.computeIfAbsent(last, hash -> ByteString.ofOwned(ChainSegment.CODEC.encode(segment)));
     }
 
-    /** What {@link #write} gave last for a chain up to a block, from the first one on, or null if that is forgotten. */
-    @Nullable
-    ByteString written(Hash last) {
-        return written.get(last);
+    /** @param segment from the first block on */
+    private ByteString encoded(VerifiedSegment segment) {
+        int blocks = segment.blocks().size();
+        Longest earlier = longest.get(segment.owner());
+        boolean isLonger = earlier == null || earlier.blocks < blocks;
+        ByteString bytes =
+                earlier != null && isLonger && segment.hash(earlier.blocks - 1).equals(earlier.last)
+                        ? ChainSegment.encodeLonger(earlier.bytes, earlier.blocks, segment.blocks())
+                        : ByteString.ofOwned(ChainSegment.CODEC.encode(segment.segment()));
+        if (isLonger) {
+            longest.put(segment.owner(), new Longest(blocks, segment.hash(blocks - 1), bytes));
+        }
+        known.putIfAbsent(bytes, Optional.of(segment));
+        return bytes;
     }
 
     /** The blocks of a right segment up to that of a hash. */

@@ -95,7 +95,7 @@ public final class CanonicalDecoder {
                 case Tag.ENUM_MEMBER -> enumMember();
                 case Tag.HASH -> holds(Hash.BYTES) ? new Hash(input, pass(Hash.BYTES)) : null;
                 case Tag.PEER_ID -> holds(PeerId.BYTES) ? new PeerId(input, pass(PeerId.BYTES)) : null;
-                case Tag.SIGNATURE -> holds(Signature.BYTES) ? new Signature(input, pass(Signature.BYTES)) : null;
+                case Tag.SIGNATURE -> holds(Signature.BYTES) ? Signature.read(input, pass(Signature.BYTES)) : null;
                 case Tag.LIST, Tag.MAP, Tag.STRUCT -> nested(tag, at);
                 default -> number(tag, at);
             };

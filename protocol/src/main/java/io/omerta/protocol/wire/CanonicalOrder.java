@@ -25,7 +25,8 @@ final class CanonicalOrder {
             case FIXED -> Long.compare(((Value.Fixed) a).micros(), ((Value.Fixed) b).micros());
             case TIMESTAMP -> Long.compare(((Value.Timestamp) a).millis(), ((Value.Timestamp) b).millis());
             case BYTES -> octets((ByteString) a, (ByteString) b);
-            case HASH, PEER_ID, SIGNATURE -> ((Words) a).order((Words) b);
+            case SIGNATURE -> ((Signature) a).order((Signature) b);
+            case HASH, PEER_ID -> ((Words) a).order((Words) b);
             case TEXT -> text((Text) a, (Text) b);
             case ENUM_MEMBER -> name(((Value.EnumMember) a).name(), ((Value.EnumMember) b).name());
             case LIST -> array(((ValueList) a).elements, ((ValueList) b).elements);

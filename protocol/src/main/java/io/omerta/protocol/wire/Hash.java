@@ -7,11 +7,11 @@ public final class Hash extends Words {
     public static final int BYTES = 32;
 
     Hash(byte[] bytes, int at) {
-        super(Kind.HASH, BYTES, bytes, at);
+        super(Kind.HASH, bytes, at);
     }
 
     private Hash(long w0, long w1, long w2, long w3) {
-        super(Kind.HASH, BYTES, w0, w1, w2, w3);
+        super(Kind.HASH, w0, w1, w2, w3);
     }
 
     /** @throws IllegalArgumentException if there are not exactly {@link #BYTES} bytes */
@@ -35,7 +35,7 @@ public final class Hash extends Words {
 
     @Override
     public boolean equals(Object other) {
-        return this == other || (other instanceof Hash that && beginsLike(that));
+        return this == other || (other instanceof Hash that && hasWordsOf(that));
     }
 
     @Override

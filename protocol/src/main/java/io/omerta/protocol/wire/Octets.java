@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /** A value that is a string of bytes: of any length, or of the fixed one of its kind. */
-public abstract sealed class Octets extends Value permits ByteString, Words {
+public abstract sealed class Octets extends Value permits ByteString, Words, Signature {
     /** Of a fixed length. */
     Octets(Kind kind, int length) {
         super(kind, 1 + length);

@@ -7,7 +7,7 @@ public final class PeerId extends Words {
     public static final int BYTES = 32;
 
     PeerId(byte[] bytes, int at) {
-        super(Kind.PEER_ID, BYTES, bytes, at);
+        super(Kind.PEER_ID, bytes, at);
     }
 
     /** @throws IllegalArgumentException if there are not exactly {@link #BYTES} bytes */
@@ -22,7 +22,7 @@ public final class PeerId extends Words {
 
     @Override
     public boolean equals(Object other) {
-        return this == other || (other instanceof PeerId that && beginsLike(that));
+        return this == other || (other instanceof PeerId that && hasWordsOf(that));
     }
 
     @Override

@@ -14,6 +14,9 @@ public final class Struct extends Value {
     /** A type that it was found to be of: votes and results go into message after message. */
     TypeDescriptor.@Nullable StructOf checkedAs;
 
+    /** Its {@link Sketch}; 0 until that is asked for. */
+    int sketch;
+
     /** @param values one for each field; owned by this value from now on */
     Struct(StructShape shape, Value[] values) {
         super(Kind.STRUCT, shape.encodedBytes(), values);
@@ -92,6 +95,11 @@ public final class Struct extends Value {
      */
     public Struct beginning(StructShape shorter) {
         return ofFirst(shorter, values);
+    }
+
+    /** Whether it was made of this very array, which it owns. */
+    public boolean isMadeOf(Value[] owned) {
+        return values == owned;
     }
 
     /** The values in the order of the fields, unmodifiable. */

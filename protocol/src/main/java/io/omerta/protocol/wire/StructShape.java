@@ -97,6 +97,11 @@ public final class StructShape {
         return Collections.unmodifiableList(Arrays.asList(fields));
     }
 
+    /** How many fields it has. */
+    public int size() {
+        return fields.length;
+    }
+
     /** Place of a field, or -1. */
     @SuppressWarnings("ReferenceEquality") // equal names mostly are the same object
     public int indexOf(String field) {

@@ -16,10 +16,6 @@ public final class StructuralHash {
     static final int LANES_BYTES = 4 * Long.BYTES;
     private static final int CHARS_PER_WORD = 4;
 
-    /** The kinds from this to that are {@link Words}. */
-    private static final int HASH = Kind.HASH.ordinal();
-
-    private static final int SIGNATURE = Kind.SIGNATURE.ordinal();
     private static final int STRUCT = Kind.STRUCT.ordinal();
 
     private final long[] lanes = new long[4];
@@ -94,20 +90,9 @@ public final class StructuralHash {
             int kind = value.kindNumber();
             a = first(a, kind);
             b = second(b, kind);
-            if (kind >= HASH && kind <= SIGNATURE) {
-                Words four = (Words) value;
-                long w0 = four.w0;
-                long w1 = four.w1;
-                long w2 = four.w2;
-                long w3 = four.w3;
-                if (four instanceof Signature eight) {
-                    w0 = lane(lane(C1, w0), eight.w4);
-                    w1 = lane(lane(C2, w1), eight.w5);
-                    w2 = lane(lane(~C1, w2), eight.w6);
-                    w3 = lane(lane(~C2, w3), eight.w7);
-                }
-                a = first(first(first(first(a, w0), w1), w2), w3);
-                b = second(second(second(second(b, w0), w1), w2), w3);
+            if (value instanceof Words four) {
+                a = first(first(first(first(a, four.w0), four.w1), four.w2), four.w3);
+                b = second(second(second(second(b, four.w0), four.w1), four.w2), four.w3);
                 words += 4;
             } else if (value instanceof Value.Int || value instanceof Value.Timestamp) {
                 long number = value instanceof Value.Int whole ? whole.value() : ((Value.Timestamp) value).millis();
@@ -131,6 +116,8 @@ public final class StructuralHash {
     private void addContent(Value value) {
         if (value instanceof Struct struct) {
             add(struct.shape().namesHash()).addAll(struct.values);
+        } else if (value instanceof Signature signature) {
+            addSignature(signature.made());
         } else if (value instanceof ValueList list) {
             addAll(list.elements);
         } else if (value instanceof ByteString bytes) {
@@ -160,8 +147,16 @@ public final class StructuralHash {
         return addStruct(shorter, struct.values);
     }
 
+    private void addSignature(Signature.Made eight) {
+        addFour(
+                lane(lane(C1, eight.w0), eight.w4),
+                lane(lane(C2, eight.w1), eight.w5),
+                lane(lane(~C1, eight.w2), eight.w6),
+                lane(lane(~C2, eight.w3), eight.w7));
+    }
+
     private void addBytes(ByteString bytes) {
-        Pieces pieces = bytes.pieces;
+        Pieces pieces = bytes.pieces();
         if (pieces == null) {
             add(bytes.octets(), 0, bytes.length());
         } else {

@@ -89,6 +89,10 @@ public abstract sealed class Value implements Comparable<Value>
                 : CanonicalOrder.compare(this, other);
     }
 
+    /** Of the content alone, and the same in every process. */
+    @Override
+    public abstract int hashCode();
+
     /** Like {@code equals}, but with no virtual call for what is compared most. */
     @SuppressWarnings("ReferenceEquality")
     public static boolean areEqual(Value one, Value other) {
@@ -99,9 +103,7 @@ public abstract sealed class Value implements Comparable<Value>
         if (one.extent != other.extent) {
             return false;
         }
-        return one instanceof Words words
-                ? words.beginsLike((Words) other) && (!(one instanceof Signature signature) || signature.equals(other))
-                : one.equals(other);
+        return one instanceof Words words ? words.hasWordsOf((Words) other) : one.equals(other);
     }
 
     /** Whether two arrays have equal values in each place. */

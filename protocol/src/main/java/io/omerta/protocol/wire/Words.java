@@ -5,10 +5,10 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Bytes of a fixed length, held as words in the object itself: peers, hashes and signatures are compared several times for each
+ * 32 bytes, held as words in the object itself: peers and hashes are compared several times for each
  * message, and an array would be one more place in memory to fetch. The first byte of a word is its least significant.
  */
-public abstract sealed class Words extends Octets permits Hash, PeerId, Signature {
+public abstract sealed class Words extends Octets permits Hash, PeerId {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
@@ -18,16 +18,16 @@ public abstract sealed class Words extends Octets permits Hash, PeerId, Signatur
     final long w2;
     final long w3;
 
-    Words(Kind kind, int length, long w0, long w1, long w2, long w3) {
-        super(kind, length);
+    Words(Kind kind, long w0, long w1, long w2, long w3) {
+        super(kind, Hash.BYTES);
         this.w0 = w0;
         this.w1 = w1;
         this.w2 = w2;
         this.w3 = w3;
     }
 
-    Words(Kind kind, int length, byte[] bytes, int at) {
-        this(kind, length, read(bytes, at), read(bytes, at + 8), read(bytes, at + 16), read(bytes, at + 24));
+    Words(Kind kind, byte[] bytes, int at) {
+        this(kind, read(bytes, at), read(bytes, at + 8), read(bytes, at + 16), read(bytes, at + 24));
     }
 
     static long read(byte[] bytes, int at) {
@@ -52,23 +52,27 @@ public abstract sealed class Words extends Octets permits Hash, PeerId, Signatur
     }
 
     /** The order of the bytes, among values of one kind. */
-    int order(Words that) {
+    final int order(Words that) {
         if (w0 != that.w0) {
             return order(w0, that.w0);
         }
         return w1 != that.w1 ? order(w1, that.w1) : w2 != that.w2 ? order(w2, that.w2) : order(w3, that.w3);
     }
 
-    final boolean beginsLike(Words that) {
+    final boolean hasWordsOf(Words that) {
         return w0 == that.w0 && ((w1 ^ that.w1) | (w2 ^ that.w2) | (w3 ^ that.w3)) == 0;
     }
 
-    @SuppressWarnings("ConstantOverflow") // a hash is meant to wrap around
     final int mixed() {
+        return mixed(w0, w1, w2, w3);
+    }
+
+    @SuppressWarnings("ConstantOverflow") // a hash is meant to wrap around
+    static int mixed(long w0, long w1, long w2, long w3) {
         return Long.hashCode((((Hash.BYTES * MULTIPLIER + w0) * MULTIPLIER + w1) * MULTIPLIER + w2) * MULTIPLIER + w3);
     }
 
-    /** One of the first four words. */
+    /** One of the four words. */
     public final long word(int place) {
         return switch (place) {
             case 0 -> w0;

@@ -27,7 +27,15 @@ class TracedValuesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"version-1/happy-path.yaml", "version-1/restart-from-journal.yaml", "protocol/happy-path.yaml"})
+            strings = {
+                "version-1/happy-path.yaml",
+                "version-1/restart-from-journal.yaml",
+                "version-1/double-lock.yaml",
+                "version-1/healed-core.yaml",
+                "version-1/random-swarm.yaml",
+                "protocol/happy-path.yaml",
+                "protocol/random-swarm.yaml"
+            })
     void theSameHappensAndBothEnginesGiveOneTrace(String file) throws Exception {
         Run bytes = run(file);
         Run values = run(file, "workload.trace=values");

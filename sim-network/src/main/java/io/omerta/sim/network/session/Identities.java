@@ -1,6 +1,7 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.crypto.CachingVerifier;
+import io.omerta.protocol.crypto.DeferredSigning;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.HashDomain;
@@ -32,13 +33,16 @@ final class Identities {
     private final Verifier verifier;
     private final LongFunction<Signer> signers;
 
-    Identities(Signing signing, long seed, int nodes) {
+    /** @param defers whether simulated signatures are made only when somebody looks at them */
+    Identities(Signing signing, long seed, int nodes, boolean defers) {
         this.seed = seed;
         if (signing != Signing.ED25519) {
             SimulatedIdentities simulated = new SimulatedIdentities(seed);
+            DeferredSigning deferred = new DeferredSigning(simulated);
+            Verifier strict = defers ? deferred.verifier() : simulated.verifier();
             this.hasher = new SimulatedHasher();
-            this.verifier = signing == Signing.UNVERIFIED ? (peer, hash, signature) -> true : simulated.verifier();
-            this.signers = simulated::signer;
+            this.verifier = signing == Signing.UNVERIFIED ? (peer, hash, signature) -> true : strict;
+            this.signers = defers ? deferred::signer : simulated::signer;
         } else {
             this.hasher = new Sha256Hasher();
             this.verifier = new CachingVerifier(new Ed25519Verifier(2 * nodes), SIGNATURES_REMEMBERED);

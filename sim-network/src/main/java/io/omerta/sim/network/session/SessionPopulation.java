@@ -6,6 +6,7 @@ import io.omerta.protocol.chain.SignedHeader;
 import io.omerta.protocol.crypto.PeerIndex;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.PeerDirectory;
 import io.omerta.protocol.session.Programs;
@@ -89,7 +90,7 @@ final class SessionPopulation implements PeerDirectory {
         int nodes = population.nodes();
         this.spec = spec;
         this.streams = streams;
-        this.identities = new Identities(spec.signing(), streams.seed(), nodes);
+        this.identities = new Identities(spec.signing(), streams.seed(), nodes, defers(spec));
         this.identity = new NodeIdentity[nodes];
 
         NodeSelection selection = new NodeSelection(population);
@@ -126,6 +127,11 @@ final class SessionPopulation implements PeerDirectory {
         this.chains = new Chain[nodes];
     }
 
+    /** A trace of bytes looks at every signature and chain at once: to defer them would only take memory. */
+    private static boolean defers(SessionsSpec spec) {
+        return spec.trace() == SessionsSpec.Traced.VALUES && spec.engine() != Engine.REFERENCE;
+    }
+
     private int[] selected(NodeSelection selection, NodeSelector selector, String purpose) {
         return selection.select(selector, streams.stream(purpose), new BitSet()).stream()
                 .toArray();
@@ -152,7 +158,8 @@ final class SessionPopulation implements PeerDirectory {
     /** For all nodes that run these transactions to share. */
     Programs programs(List<TransactionSpec> transactions) {
         return Programs.of(transactions, identities.hasher(), identities.verifier(), SEGMENTS_MAX, MESSAGES_MAX)
-                .runBy(spec.engine());
+                .runBy(spec.engine())
+                .deferring(defers(spec));
     }
 
     PeerId peer(int node) {
@@ -176,6 +183,12 @@ final class SessionPopulation implements PeerDirectory {
         int known = addresses.of(peer);
         int node = known == PeerIndex.NONE ? aliases.of(peer) : known;
         return node == PeerIndex.NONE ? otherwise : node;
+    }
+
+    @Override
+    public PeerId shared(PeerId peer) {
+        int node = addresses.of(peer);
+        return node == PeerIndex.NONE ? peer : peer(node);
     }
 
     /** The node of a peer that was there before the run. */
