@@ -106,7 +106,7 @@ public enum ShippedTransactions {
 
     /** The meaning of the file. */
     public ProtocolModel model() {
-        return Checker.check(source(), IMPORTS).requireModel();
+        return Checker.meaningOfChecked(source(), IMPORTS);
     }
 
     /** Whether a transaction is this one, perhaps with other parameters. */

@@ -26,6 +26,10 @@ public final class Checker {
      * many the last diagnostic is an error, so that a file of which not all is told has no meaning.
      */
     public static CheckedProtocol check(Source main, ImportSource imports) {
+        return check(main, imports, true);
+    }
+
+    private static CheckedProtocol check(Source main, ImportSource imports, boolean followsFlow) {
         ParsedFile parsed = Parser.parse(main);
         ImportedFiles files = ImportedFiles.of(parsed, imports);
         List<Diagnostic> found = new ArrayList<>(files.diagnostics());
@@ -34,11 +38,18 @@ public final class Checker {
             Binder.Bound bound = Binder.bind(main, files.declarations(), id -> imports.transaction(id)
                     .map(other -> ImportedFiles.of(Parser.parse(other), imports).declarations()));
             found.addAll(bound.diagnostics());
-            found.addAll(FlowRules.check(new Unit(parsed.file(), files.declarations())));
+            if (followsFlow) {
+                found.addAll(FlowRules.check(new Unit(parsed.file(), files.declarations())));
+            }
             model = bound.model();
         }
         List<Diagnostic> told = told(found, files.sources());
         return new CheckedProtocol(parsed.file(), files.imported(), hasErrors(told) ? null : model, told);
+    }
+
+    /** The meaning of a file that is known to pass {@link #check}, without following the flow of its machines again. */
+    public static ProtocolModel meaningOfChecked(Source main, ImportSource imports) {
+        return check(main, imports, false).requireModel();
     }
 
     private static boolean hasErrors(List<Diagnostic> diagnostics) {
