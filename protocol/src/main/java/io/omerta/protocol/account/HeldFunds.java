@@ -7,8 +7,8 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a witness holds of others' funds, across all sessions, as its chain records it: a reservation while a lock is made or
@@ -23,8 +23,26 @@ public final class HeldFunds {
     private static final String RELEASE = "RESERVATION_RELEASED";
     private static final String SETTLEMENT = "SETTLEMENT_COMMITMENT";
 
-    private record Held(long reservedMicros, long untilMillis, long committedMicros, long chargedMicros) {
-        static final Held NOTHING = new Held(0, 0, 0, 0);
+    /** What is held for one session. Most consumers have one or two at a witness, and each new one is weighed against them all. */
+    private static final class Held {
+        private final Hash session;
+        private @Nullable Held earlier;
+        private long reservedMicros;
+        private long untilMillis;
+        private long committedMicros;
+        private long chargedMicros;
+
+        Held(Hash session, @Nullable Held earlier) {
+            this.session = session;
+            this.earlier = earlier;
+        }
+
+        void set(long reserved, long until, long committed, long charged) {
+            reservedMicros = reserved;
+            untilMillis = until;
+            committedMicros = committed;
+            chargedMicros = charged;
+        }
 
         long heldMicros(long nowMillis) {
             return nowMillis < untilMillis ? Math.max(reservedMicros, committedMicros) : committedMicros;
@@ -35,7 +53,8 @@ public final class HeldFunds {
         }
     }
 
-    private final Map<PeerId, TreeMap<Hash, Held>> byConsumer = new LinkedHashMap<>();
+    /** The latest of each. */
+    private final Map<PeerId, Held> byConsumer = new LinkedHashMap<>();
 
     public HeldFunds() {}
 
@@ -55,20 +74,18 @@ public final class HeldFunds {
             case RESERVATION, OWN_RESERVATION -> {
                 if (body.get("amount") instanceof Value.Int amount
                         && body.get("expires_at") instanceof Value.Timestamp until) {
-                    put(
-                            consumer,
-                            session,
-                            new Held(amount.value(), until.millis(), committedMicros(consumer, session), 0));
+                    Held held = entered(consumer, session);
+                    held.set(amount.value(), until.millis(), held.committedMicros, 0);
                 }
             }
             case COMMITMENT -> {
                 if (body.get("amount") instanceof Value.Int amount) {
-                    put(consumer, session, new Held(0, 0, amount.value(), 0));
+                    entered(consumer, session).set(0, 0, amount.value(), 0);
                 }
             }
             case SETTLEMENT -> {
                 if (body.get("payment") instanceof Value.Int payment && body.get("burn") instanceof Value.Int burn) {
-                    put(consumer, session, new Held(0, 0, 0, payment.value() + burn.value()));
+                    entered(consumer, session).set(0, 0, 0, payment.value() + burn.value());
                 }
             }
             case RELEASE -> release(consumer, session);
@@ -78,38 +95,52 @@ public final class HeldFunds {
 
     /** Micro-credits that are locked for a session by a final lock. */
     public long committedMicros(PeerId consumer, Hash session) {
-        TreeMap<Hash, Held> sessions = byConsumer.get(consumer);
-        return sessions == null
-                ? 0
-                : sessions.getOrDefault(session, Held.NOTHING).committedMicros();
+        Held held = find(consumer, session);
+        return held == null ? 0 : held.committedMicros;
     }
 
-    private void put(PeerId consumer, Hash session, Held held) {
-        byConsumer.computeIfAbsent(consumer, peer -> new TreeMap<>()).put(session, held);
+    private @Nullable Held find(PeerId consumer, Hash session) {
+        Held held = byConsumer.get(consumer);
+        while (held != null && !held.session.equals(session)) {
+            held = held.earlier;
+        }
+        return held;
+    }
+
+    private Held entered(PeerId consumer, Hash session) {
+        Held held = find(consumer, session);
+        if (held == null) {
+            held = new Held(session, byConsumer.get(consumer));
+            byConsumer.put(consumer, held);
+        }
+        return held;
     }
 
     private void release(PeerId consumer, Hash session) {
-        TreeMap<Hash, Held> sessions = byConsumer.get(consumer);
-        if (sessions == null) {
+        Held later = null;
+        Held held = byConsumer.get(consumer);
+        while (held != null && !held.session.equals(session)) {
+            later = held;
+            held = held.earlier;
+        }
+        if (held == null || held.chargedMicros != 0) {
             return;
         }
-        sessions.computeIfPresent(
-                session, (id, held) -> held.chargedMicros() == 0 ? null : new Held(0, 0, 0, held.chargedMicros()));
-        if (sessions.isEmpty()) {
+        if (later != null) {
+            later.earlier = held.earlier;
+        } else if (held.earlier != null) {
+            byConsumer.put(consumer, held.earlier);
+        } else {
             byConsumer.remove(consumer);
         }
     }
 
     /** Micro-credits of a consumer that are held for those sessions, or were charged by them; at most what fits. */
     public long micros(PeerId consumer, Predicate<Hash> sessions, long nowMillis) {
-        TreeMap<Hash, Held> held = byConsumer.get(consumer);
-        if (held == null) {
-            return 0;
-        }
         long micros = 0;
-        for (var entry : held.entrySet()) {
-            if (sessions.test(entry.getKey())) {
-                micros += Math.min(entry.getValue().micros(nowMillis), Long.MAX_VALUE - micros);
+        for (Held held = byConsumer.get(consumer); held != null; held = held.earlier) {
+            if (sessions.test(held.session)) {
+                micros += Math.min(held.micros(nowMillis), Long.MAX_VALUE - micros);
             }
         }
         return micros;

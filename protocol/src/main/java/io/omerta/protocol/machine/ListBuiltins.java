@@ -141,7 +141,7 @@ final class ListBuiltins {
     /** First occurrences, in order. Equality is found by order, because peers could choose hash codes that collide. */
     static ValueList firsts(ValueList list) {
         Set<Value> seen = list.size() <= FEW ? null : new TreeSet<>();
-        if (seen == null && areDistinct(list)) {
+        if (seen == null && list.isDistinct()) {
             return list;
         }
         Value[] kept = new Value[list.size()];
@@ -153,15 +153,6 @@ final class ListBuiltins {
             }
         }
         return part(list, kept, count);
-    }
-
-    private static boolean areDistinct(ValueList few) {
-        for (int i = 1; i < few.size(); i++) {
-            if (few.indexOf(few.get(i)) != i) {
-                return false;
-            }
-        }
-        return true;
     }
 
     static Value take(BuiltinNode call, Frame frame) {

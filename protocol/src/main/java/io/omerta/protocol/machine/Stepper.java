@@ -350,7 +350,9 @@ public final class Stepper {
     /** Takes a message out of the queue and handles it. Whether that changed anything else. */
     private boolean handleWaiting(int place) {
         Configuration.Waiting message = running.waiting[place];
-        Configuration.Waiting[] rest = new Configuration.Waiting[running.waiting.length - 1];
+        Configuration.Waiting[] rest = running.waiting.length == 1
+                ? machine.initial().waiting
+                : new Configuration.Waiting[running.waiting.length - 1];
         System.arraycopy(running.waiting, 0, rest, 0, place);
         System.arraycopy(running.waiting, place + 1, rest, place, rest.length - place);
         running.waiting = rest;

@@ -13,6 +13,9 @@ public final class ValueList extends Value {
 
     final Value[] elements;
 
+    /** Whether it was found to have no element twice: the witnesses of a session are asked that for every broadcast. */
+    private boolean isDistinct;
+
     /** @param elements owned by this value from now on */
     ValueList(Value[] elements) {
         super(Kind.LIST, 1 + Tag.lengthBytes(elements.length), elements);
@@ -74,7 +77,14 @@ public final class ValueList extends Value {
     }
 
     /** Place of the first element that equals a value, or -1. */
+    @SuppressWarnings(
+            "ReferenceEquality") // among distinct ones that very object is the first, and no other need be read
     public int indexOf(Value sought) {
+        for (int i = 0; isDistinct && i < elements.length; i++) {
+            if (elements[i] == sought) {
+                return i;
+            }
+        }
         for (int i = 0; i < elements.length; i++) {
             if (Value.areEqual(sought, elements[i])) {
                 return i;
@@ -92,6 +102,17 @@ public final class ValueList extends Value {
             }
         }
         return indexOf(sought) >= 0;
+    }
+
+    /** Whether no two elements are equal. The first answer takes time in the square of their number. */
+    public boolean isDistinct() {
+        for (int i = 1; !isDistinct && i < elements.length; i++) {
+            if (indexOf(elements[i]) != i) {
+                return false;
+            }
+        }
+        isDistinct = true;
+        return true;
     }
 
     /** The first so many elements, at most all. */

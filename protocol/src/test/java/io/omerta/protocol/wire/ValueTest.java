@@ -158,4 +158,15 @@ class ValueTest {
         assertEquals(new Value.Int(2), struct.get("b"));
         assertNull(struct.get("c"));
     }
+
+    @Test
+    void theFirstEqualElementIsFoundWhetherOrNotAListIsKnownToBeDistinct() {
+        Value five = new Value.Int(5);
+        ValueList twice = ValueList.of(new Value.Int(5), five);
+        ValueList once = ValueList.of(new Value.Int(4), five);
+
+        assertEquals(List.of(false, true), List.of(twice.isDistinct(), once.isDistinct()));
+        assertEquals(
+                List.of(0, 1, 0), List.of(twice.indexOf(five), once.indexOf(five), once.indexOf(new Value.Int(4))));
+    }
 }
