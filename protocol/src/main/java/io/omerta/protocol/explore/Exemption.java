@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
  * a one. What is not recognised exempts nobody. Not for use by several threads.
  */
 public final class Exemption {
-    /** Places in {@link ActorModel#view}. */
-    private static final int STATE_FIELD = 0;
-
+    /** Its place in {@link ActorModel#view}. */
     private static final int FIRST_VARIABLE = 2;
 
     // A reason has a bit for each of the first 63 variables whose being null is enough, or all bits if nothing is
@@ -98,7 +96,7 @@ public final class Exemption {
             return NEVER;
         }
         boolean asksEqual = comparison.operator() == BinaryOperator.EQUAL;
-        if (field.field() == STATE_FIELD && constant.value() instanceof Value.EnumMember member) {
+        if (field.field() == PropertyScope.STATE_FIELD && constant.value() instanceof Value.EnumMember member) {
             return member.name().equals(state.name()) == asksEqual ? ALWAYS : NEVER;
         }
         int variable = field.field() - FIRST_VARIABLE;
@@ -114,7 +112,7 @@ public final class Exemption {
                     case EQUAL, NOT_EQUAL -> binary.left() instanceof Term.FieldOf field
                             && field.target() instanceof Term.Local
                             && binary.right() instanceof Term.Constant constant
-                            && (field.field() == STATE_FIELD || constant.value() instanceof Value.Absent);
+                            && (field.field() == PropertyScope.STATE_FIELD || constant.value() instanceof Value.Absent);
                     default -> false;
                 };
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What properties look at: which variables of which actors, and with which states they compare. */
 public final class PropertyScope {
-    private static final int STATE_FIELD = 0;
+    static final int STATE_FIELD = 0;
 
     private final Map<String, Reads> reads = new LinkedHashMap<>();
 

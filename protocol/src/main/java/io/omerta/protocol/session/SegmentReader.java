@@ -90,9 +90,12 @@ public final class SegmentReader {
     ByteString write(Chain chain) {
         boolean isWhole = chain.firstHeight() == 0;
         ByteString bytes = isWhole ? written.get(chain.headHash()) : null;
-        VerifiedSegment segment = bytes == null ? chain.beginningUpTo(chain.height()) : null;
-        if (segment == null) {
+        if (bytes != null) {
             return bytes;
+        }
+        VerifiedSegment segment = chain.beginningUpTo(chain.height());
+        if (segment == null) {
+            return null;
         }
         if (!isWhole) {
             return write(segment.segment(), chain.headHash());

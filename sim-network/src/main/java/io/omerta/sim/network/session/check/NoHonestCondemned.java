@@ -3,21 +3,14 @@ package io.omerta.sim.network.session.check;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.wire.Hash;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * No honest peer ever signs what would condemn it: two blocks at one height of its chain, or votes for two decisions or
  * settlements of one session.
  */
 public final class NoHonestCondemned implements SessionCheck {
-    /** @param earlier in the same session */
-    private record Ballot(int node, String field, Hash voted, @Nullable Ballot earlier) {}
-
-    /** The latest of each session. */
-    private final Map<Hash, Ballot> ballots = new LinkedHashMap<>();
+    private final FirstInSession<Hash> votes = new FirstInSession<>();
 
     private final Findings findings = new Findings();
 
@@ -57,25 +50,13 @@ public final class NoHonestCondemned implements SessionCheck {
 
     private void votes(SessionStep step, MachineEffect.Send send, String field) {
         if (send.body().get(field) instanceof Hash voted) {
-            Hash first = firstVote(step, field, voted);
-            if (first.equals(voted)) {
+            Hash first = votes.putIfAbsent(step.key().session(), step.node(), field, voted);
+            if (first == null || first.equals(voted)) {
                 findings.held(1);
             } else {
                 findings.expect(false, step.timeNanos(), () -> step + " votes for " + voted + ", and did for " + first);
             }
         }
-    }
-
-    /** What the node voted for first in the session; from now on that is this vote, if it had not. */
-    private Hash firstVote(SessionStep step, String field, Hash voted) {
-        Ballot latest = ballots.get(step.key().session());
-        for (Ballot ballot = latest; ballot != null; ballot = ballot.earlier) {
-            if (ballot.node == step.node() && ballot.field.equals(field)) {
-                return ballot.voted;
-            }
-        }
-        ballots.put(step.key().session(), new Ballot(step.node(), field, voted, latest));
-        return voted;
     }
 
     @Override

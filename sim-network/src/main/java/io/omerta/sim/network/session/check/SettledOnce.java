@@ -2,19 +2,13 @@ package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.Hash;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** On one chain, each session is locked, opened and paid at most once, and its lock ends at most once (S3). */
 public final class SettledOnce implements SessionCheck {
     private static final String END = "the end of the lock";
 
-    /** @param earlier in the same session */
-    private record Entry(int node, String event, @Nullable Entry earlier) {}
-
-    /** The latest of each session. */
-    private final Map<Hash, Entry> seen = new LinkedHashMap<>();
+    private final FirstInSession<Boolean> seen = new FirstInSession<>();
 
     private final Findings findings = new Findings();
 
@@ -43,21 +37,9 @@ public final class SettledOnce implements SessionCheck {
         Hash session = block.session();
         String event = event(block.block().type());
         if (session != null && event != null) {
-            boolean first = note(session, block.node(), event);
+            boolean first = seen.putIfAbsent(session, block.node(), event, true) == null;
             findings.expect(first, block.timeNanos(), () -> block + " of " + session + " for the second time");
         }
-    }
-
-    /** False if it was noted before. */
-    private boolean note(Hash session, int node, String event) {
-        Entry latest = seen.get(session);
-        for (Entry entry = latest; entry != null; entry = entry.earlier) {
-            if (entry.node == node && entry.event.equals(event)) {
-                return false;
-            }
-        }
-        seen.put(session, new Entry(node, event, latest));
-        return true;
     }
 
     /** What happens once by blocks of a type, or null if they do not matter here. */
