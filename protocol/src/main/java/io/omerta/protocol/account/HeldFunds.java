@@ -7,6 +7,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +23,13 @@ public final class HeldFunds {
     private static final String COMMITMENT = "WITNESS_COMMITMENT";
     private static final String RELEASE = "RESERVATION_RELEASED";
     private static final String SETTLEMENT = "SETTLEMENT_COMMITMENT";
+    private static final int SEARCHED_MAX = 8;
 
     /** What is held for one session. Most consumers have one or two at a witness, and each new one is weighed against them all. */
     private static final class Held {
         private final Hash session;
         private @Nullable Held earlier;
+        private @Nullable Held later;
         private long reservedMicros;
         private long untilMillis;
         private long committedMicros;
@@ -55,6 +58,9 @@ public final class HeldFunds {
 
     /** The latest of each. */
     private final Map<PeerId, Held> byConsumer = new LinkedHashMap<>();
+
+    /** All sessions of the consumers whose list was found to be long. */
+    private final Map<PeerId, Map<Hash, Held>> indexes = new TreeMap<>();
 
     public HeldFunds() {}
 
@@ -101,10 +107,20 @@ public final class HeldFunds {
 
     private @Nullable Held find(PeerId consumer, Hash session) {
         Held held = byConsumer.get(consumer);
-        while (held != null && !held.session.equals(session)) {
-            held = held.earlier;
+        for (int searched = 0; held != null && !held.session.equals(session); held = held.earlier) {
+            if (++searched == SEARCHED_MAX) {
+                return indexes.computeIfAbsent(consumer, this::index).get(session);
+            }
         }
         return held;
+    }
+
+    private Map<Hash, Held> index(PeerId consumer) {
+        Map<Hash, Held> index = new TreeMap<>();
+        for (Held held = byConsumer.get(consumer); held != null; held = held.earlier) {
+            index.put(held.session, held);
+        }
+        return index;
     }
 
     private Held entered(PeerId consumer, Hash session) {
@@ -112,26 +128,36 @@ public final class HeldFunds {
         if (held == null) {
             held = new Held(session, byConsumer.get(consumer));
             byConsumer.put(consumer, held);
+            if (held.earlier != null) {
+                held.earlier.later = held;
+            }
+            Map<Hash, Held> index = indexes.get(consumer);
+            if (index != null) {
+                index.put(session, held);
+            }
         }
         return held;
     }
 
     private void release(PeerId consumer, Hash session) {
-        Held later = null;
-        Held held = byConsumer.get(consumer);
-        while (held != null && !held.session.equals(session)) {
-            later = held;
-            held = held.earlier;
-        }
+        Held held = find(consumer, session);
         if (held == null || held.chargedMicros != 0) {
             return;
         }
-        if (later != null) {
-            later.earlier = held.earlier;
+        Map<Hash, Held> index = indexes.get(consumer);
+        if (index != null) {
+            index.remove(session);
+        }
+        if (held.earlier != null) {
+            held.earlier.later = held.later;
+        }
+        if (held.later != null) {
+            held.later.earlier = held.earlier;
         } else if (held.earlier != null) {
             byConsumer.put(consumer, held.earlier);
         } else {
             byConsumer.remove(consumer);
+            indexes.remove(consumer);
         }
     }
 

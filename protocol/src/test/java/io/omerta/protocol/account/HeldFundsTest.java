@@ -11,7 +11,8 @@ import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Value;
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HeldFundsTest {
     private static final PeerId CONSUMER = PeerId.of(new byte[PeerId.BYTES]);
@@ -26,10 +27,11 @@ class HeldFundsTest {
                 new Block(CONSUMER, 1, Hash.ofWords(1, 1, 1, 1), 0, body, Signature.of(new byte[Signature.BYTES])));
     }
 
-    @Test
-    void aReleaseFreesItsSessionAloneAndNothingThatWasCharged() {
+    @ParameterizedTest
+    @ValueSource(ints = {4, 12, 100})
+    void aReleaseFreesItsSessionAloneAndNothingThatWasCharged(int sessions) {
         SplittableRandom random = new SplittableRandom(4);
-        long[] committed = new long[4];
+        long[] committed = new long[sessions];
         long[] charged = new long[committed.length];
         for (int micros = 1; micros < 2000; micros++) {
             int number = random.nextInt(committed.length);
