@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * a one. What is not recognised exempts nobody. Not for use by several threads.
  */
 public final class Exemption {
-    /** Its place in {@link ActorModel#view}. */
-    private static final int FIRST_VARIABLE = 2;
-
     // A reason has a bit for each of the first 63 variables whose being null is enough, or all bits if nothing is
     // needed.
     private static final long ALWAYS = -1;
@@ -99,7 +96,7 @@ public final class Exemption {
         if (field.field() == PropertyScope.STATE_FIELD && constant.value() instanceof Value.EnumMember member) {
             return member.name().equals(state.name()) == asksEqual ? ALWAYS : NEVER;
         }
-        int variable = field.field() - FIRST_VARIABLE;
+        int variable = field.field() - ActorModel.FIRST_VARIABLE;
         boolean hasBit = variable >= 0 && variable < Long.SIZE - 1;
         return hasBit && asksEqual && constant.value() instanceof Value.Absent ? 1L << variable : NEVER;
     }

@@ -1,5 +1,6 @@
 package io.omerta.protocol.explore;
 
+import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.PropertySpec;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Fingerprint;
@@ -11,9 +12,6 @@ import io.omerta.protocol.wire.Text;
  * by itself nothing need be visible: no order of what different members do changes the states that each goes through.
  */
 final class Visibility {
-    /** Place of the first variable in a view: before it are the state and the identity, which does not change. */
-    private static final int FIRST_VARIABLE = 2;
-
     private final PropertyScope scope;
     private final VisitedStates views = new VisitedStates();
     private final StructuralHash hash = new StructuralHash();
@@ -52,8 +50,8 @@ final class Visibility {
             hash.add(new Text(actor.state().name()));
         }
         for (int field : reads.fields()) {
-            if (field >= FIRST_VARIABLE) {
-                hash.add(actor.configuration.variable(field - FIRST_VARIABLE));
+            if (field >= ActorModel.FIRST_VARIABLE) {
+                hash.add(actor.configuration.variable(field - ActorModel.FIRST_VARIABLE));
             }
         }
         return new Fingerprint(hash.high(), hash.low());

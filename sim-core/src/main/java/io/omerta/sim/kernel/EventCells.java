@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pool in which pending events live: one cell of eight longs each, so that an event costs one or two cache lines
- * and no object. Freed cells are used again last in, first out, while they are still in the cache. Events that are due soon have cells of their own: a few hundred messages under way would else
- * be strewn among a hundred thousand timers, each on another page of memory.
+ * The pool in which pending events live: one cell of eight longs each, so that an event costs one or two cache lines and no object.
+ * Freed cells are used again last in, first out, while they are still in the cache. Events that are due soon have cells of their
+ * own: a few hundred messages under way would else be strewn among a hundred thousand timers, each on another page of memory.
  */
 final class EventCells {
     /** Type number of an event that was cancelled but still stands in the queue. */

@@ -28,6 +28,9 @@ public record ActorModel(
     /** The field of a view that holds the identity. */
     public static final String VIEW_PEER = "peer_id";
 
+    /** Place of the first variable in the {@link #view}: before it are the state and the identity. */
+    public static final int FIRST_VARIABLE = 2;
+
     public ActorModel {
         name = name.intern(); // a key of maps that properties read at many steps
         variables = List.copyOf(variables);

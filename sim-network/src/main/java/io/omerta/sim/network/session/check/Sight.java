@@ -12,9 +12,6 @@ import java.util.stream.IntStream;
 
 /** What invariants look at in the machines of one role: a step that changes none of it leaves them as true as they were. */
 final class Sight {
-    /** Place of the first variable in what properties see of a machine: before it are its state and its identity. */
-    private static final int FIRST_VARIABLE = 2;
-
     private final ActorModel actor;
     private final PropertyScope.Reads reads;
     final int[] variables;
@@ -30,7 +27,8 @@ final class Sight {
             isTold[state] = reads.tells(actor.states().get(state).name());
         }
         this.variables = IntStream.range(0, actor.variables().size())
-                .filter(variable -> reads.isOfEverything() || reads.fields().contains(FIRST_VARIABLE + variable))
+                .filter(variable ->
+                        reads.isOfEverything() || reads.fields().contains(ActorModel.FIRST_VARIABLE + variable))
                 .toArray();
     }
 
