@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Collect {
 
     private final int members;
-    private final Expression threshold;
+    private final Threshold threshold;
     private final int voterField;
     private final @Nullable Expression agreement;
     private final @Nullable Expression condition;
@@ -24,7 +24,7 @@ final class Collect {
             @Nullable Node condition,
             int votes) {
         this.members = members;
-        this.threshold = Expression.of(threshold);
+        this.threshold = new Threshold(threshold, members);
         this.voterField = voterField;
         this.agreement = agreement == null ? null : Expression.of(agreement);
         this.condition = condition == null ? null : Expression.condition(condition);
@@ -54,7 +54,7 @@ final class Collect {
                 return Drop.CONDITION_FALSE;
             }
         }
-        frame.assign(votes, ListBuiltins.append(threshold.node, gathered, body));
+        frame.assign(votes, ListBuiltins.append(threshold.node(), gathered, body));
         return null;
     }
 
@@ -62,7 +62,7 @@ final class Collect {
     boolean isReached(Frame frame) {
         ValueList peers = list(frame, members);
         ValueList gathered = list(frame, votes);
-        long needed = Node.asNumber(threshold.value(frame), threshold.node);
+        long needed = threshold.among(peers.size(), frame);
         if (gathered.size() < needed) {
             return false;
         }

@@ -35,7 +35,7 @@ abstract class NameNode extends Node {
     }
 
     static final class Variable extends NameNode {
-        private final int slot;
+        final int slot;
 
         Variable(int slot, Span span) {
             super(span);
