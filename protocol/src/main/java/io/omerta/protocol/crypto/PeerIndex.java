@@ -46,7 +46,7 @@ public final class PeerIndex {
 
     /** Where the peer is, or would be. */
     private int slot(PeerId peer) {
-        int slot = (int) peer.word(0) & (peers.length - 1);
+        int slot = (int) peer.firstWord() & (peers.length - 1);
         while (peers[slot] != null && !peer.equals(peers[slot])) {
             slot = (slot + 1) & (peers.length - 1);
         }

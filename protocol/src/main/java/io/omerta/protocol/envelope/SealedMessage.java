@@ -128,7 +128,7 @@ public final class SealedMessage implements Parcel, Mail {
     @Override
     public void addValueTo(StructuralHash hash) {
         // Ids are hashes already, so that they can share a word.
-        hash.add(form.mark + 3 * session.word(0) + 5 * sender.word(0) + 7 * recipient.word(0));
+        hash.add(form.mark + 3 * session.firstWord() + 5 * sender.firstWord() + 7 * recipient.firstWord());
         hash.add(((long) Sketch.of(body) << Integer.SIZE) + sequence);
     }
 

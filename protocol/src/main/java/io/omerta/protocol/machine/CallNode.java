@@ -46,7 +46,7 @@ abstract class CallNode extends Node {
 
         @Override
         void writeValue(Code code) {
-            if (function.isCostly) {
+            if (function.isRemembered) {
                 writeCall(code, function);
             } else {
                 code.function(function.generated(), arguments);

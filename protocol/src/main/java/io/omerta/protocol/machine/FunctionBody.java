@@ -1,6 +1,7 @@
 package io.omerta.protocol.machine;
 
 import io.omerta.protocol.language.model.FunctionModel;
+import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.wire.Value;
 import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
@@ -14,13 +15,20 @@ final class FunctionBody extends Tiered {
     /** Nodes in each other, those of the functions it calls included. */
     final int height;
 
-    /** Whether it verifies signatures or draws samples: a call then looks among the {@link KnownResults} first. */
+    /** Whether it verifies signatures or draws samples, itself or through others. */
     final boolean isCostly;
+
+    /**
+     * Whether a call looks among the {@link KnownResults} first. One that gives a record does: then the witnesses of a session hold the
+     * same object, which is equal to itself at once.
+     */
+    final boolean isRemembered;
 
     private volatile @Nullable MethodHandle generated;
 
     FunctionBody(FunctionModel model, Instruction[] body, int height, boolean isCostly) {
         this.isCostly = isCostly;
+        this.isRemembered = isCostly || model.result() instanceof Type.RecordOf;
         this.model = model;
         this.body = body;
         this.height = height;
@@ -28,7 +36,9 @@ final class FunctionBody extends Tiered {
 
     /** @param arguments not written to afterwards */
     Value call(Frame frame, Value[] arguments) {
-        return isCostly && frame.results != null ? frame.results.of(this, arguments, frame) : compute(frame, arguments);
+        return isRemembered && frame.results != null
+                ? frame.results.of(this, arguments, frame)
+                : compute(frame, arguments);
     }
 
     String name() {

@@ -9,7 +9,7 @@ import io.omerta.protocol.wire.Words;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What costly functions gave last, for machines that share a hasher and a verifier: all who take part in a session verify the
+ * What functions gave last, for machines that share a hasher and a verifier: all who take part in a session verify the
  * same votes and repeat the same draw, and the checker has made sure that functions are pure. A result that is known counts the
  * work that it took, so that no limit depends on it. Not for use by several threads.
  */
@@ -76,7 +76,7 @@ public final class KnownResults {
     /** A hash that reads little: of a list, only its end. */
     private static int glance(Value value) {
         if (value instanceof Words words) {
-            return (int) words.word(0);
+            return (int) words.firstWord();
         }
         if (value instanceof Struct struct) {
             return Sketch.of(struct);

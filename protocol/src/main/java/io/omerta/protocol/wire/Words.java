@@ -72,6 +72,10 @@ public abstract sealed class Words extends Octets permits Hash, PeerId {
         return Long.hashCode((((Hash.BYTES * MULTIPLIER + w0) * MULTIPLIER + w1) * MULTIPLIER + w2) * MULTIPLIER + w3);
     }
 
+    public final long firstWord() {
+        return w0;
+    }
+
     /** One of the four words. */
     public final long word(int place) {
         return switch (place) {

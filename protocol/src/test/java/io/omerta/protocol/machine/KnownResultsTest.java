@@ -17,6 +17,8 @@ class KnownResultsTest {
                 """
                 transaction 07 "Telling"
                 struct Three ( first uint  middle uint  last uint )
+                struct Boxed ( content hash )
+                function BOXED(number uint) -> Boxed ( RETURN { content HASH(number) } )
                 message TELL from Teller to [Teller] signed ( amount uint )
                 message ALSO from Teller to [Teller] signed ( amount uint )
                 actor Teller (
@@ -53,5 +55,11 @@ class KnownResultsTest {
                 expected,
                 questions("three = { first 1, middle 2, last 3 }\none = HASH(three)\n" + "three = { first 1, middle "
                         + middle + ", last 3 }\nother = HASH(three)"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "9, 2"})
+    void onlyTheRecordOfEqualArgumentsIsNotMadeAgain(int second, int expected) {
+        assertEquals(expected, questions("one = BOXED(2).content\nother = BOXED(" + second + ").content"));
     }
 }
