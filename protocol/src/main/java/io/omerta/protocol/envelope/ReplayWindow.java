@@ -34,6 +34,9 @@ public final class ReplayWindow {
 
     private int count;
 
+    /** At least the {@link #bitOf bits} of all entries: most messages are the first of their sender and type, and need no search. */
+    private long present;
+
     /** Pairs of the highest number, and bit i for whether {@code highest - i} was seen. */
     private long[] wide = NO_WORDS;
 
@@ -132,6 +135,7 @@ public final class ReplayWindow {
             entries = Arrays.copyOf(entries, Math.max(16, 2 * count));
         }
         entries[count] = (long) key(from, message) << Integer.SIZE;
+        present |= bitOf(from, message);
         return count++;
     }
 
@@ -152,6 +156,9 @@ public final class ReplayWindow {
 
     /** The place of an entry, or -1. */
     private int find(int from, int message) {
+        if ((present & bitOf(from, message)) == 0) {
+            return -1;
+        }
         int key = key(from, message);
         int place = count - 1;
         while (place >= 0 && (int) (entries[place] >>> Integer.SIZE) != key) {
@@ -162,5 +169,9 @@ public final class ReplayWindow {
 
     private static int key(int from, int message) {
         return from << MESSAGE_BITS | message;
+    }
+
+    private static long bitOf(int from, int message) {
+        return 1L << (from + 7 * message);
     }
 }

@@ -228,7 +228,7 @@ final class MachineCompiler {
         Arrays.sort(timeouts, Comparator.comparingLong(timeout -> timers.get(timeout.timer)
                 .delayMillis()));
         return new State(
-                new Value.EnumMember(model.name()),
+                model,
                 leaving(number, event -> event instanceof EventModel.Auto || event instanceof EventModel.OnCollect),
                 onMessage,
                 collects,

@@ -24,9 +24,11 @@ abstract class PartNode extends Node {
 
     static final class Field extends PartNode {
         private final int place;
+        private final boolean isSignature;
 
-        Field(Node target, int place, Span span) {
+        Field(Node target, int place, boolean isSignature, Span span) {
             super(target, span);
+            this.isSignature = isSignature;
             this.place = place;
         }
 
@@ -37,20 +39,25 @@ abstract class PartNode extends Node {
 
         @Override
         void writeValue(Code code) {
-            code.value(target).constant(target).push(place).call(Field.class, "of");
+            code.value(target).constant(target).push(place).call(Field.class, isSignature ? "of" : "inPlace");
         }
 
         static Value of(Value record, Node at, int place) {
-            if (record instanceof Struct struct) {
-                if (place >= struct.size()) {
-                    throw unsigned(struct, at);
-                }
-                Value field = struct.get(place);
-                return place == struct.size() - 1 && field instanceof Signature signature
-                        ? signature.detached()
-                        : field;
+            Value field = inPlace(record, at, place);
+            return place == ((Struct) record).size() - 1 && field instanceof Signature signature
+                    ? signature.detached()
+                    : field;
+        }
+
+        static Value inPlace(Value record, Node at, int place) {
+            if (record instanceof Struct struct && place < struct.size()) {
+                return struct.get(place);
             }
-            throw at.isNull();
+            throw lacking(record, at);
+        }
+
+        private static EvaluationFault lacking(Value record, Node at) {
+            return record instanceof Struct struct ? unsigned(struct, at) : at.isNull();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.omerta.protocol.machine;
 
 import io.omerta.protocol.language.model.CompositionModel;
+import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.wire.Value;
 import java.util.Arrays;
 import java.util.List;
@@ -42,6 +43,9 @@ final class State {
     /** A call of another transaction's trigger. */
     record Composition(int number, CompositionModel model, Node[] arguments) {}
 
+    private static final Composition[] NO_COMPOSITIONS = {};
+
+    final StateModel model;
     final Value.EnumMember name;
 
     /** Automatic transitions and collects, in declared order. */
@@ -65,7 +69,7 @@ final class State {
     final Composition[] compositions;
 
     State(
-            Value.EnumMember name,
+            StateModel model,
             Transition[] autos,
             Transition[][] onMessage,
             Transition[][] collects,
@@ -73,7 +77,8 @@ final class State {
             Transition[] timeouts,
             Unmatched[] unmatched,
             Composition[] compositions) {
-        this.name = name;
+        this.model = model;
+        this.name = new Value.EnumMember(model.name());
         this.autos = Choice.of(autos);
         this.onlyCollects = Arrays.stream(autos).allMatch(auto -> auto.collect != null);
         this.receptions = new Reception[onMessage.length];
@@ -83,6 +88,6 @@ final class State {
         this.timers = Arrays.stream(timeouts)
                 .mapToLong(timeout -> 1L << timeout.timer)
                 .reduce(0, (a, b) -> a | b);
-        this.compositions = compositions;
+        this.compositions = compositions.length == 0 ? NO_COMPOSITIONS : compositions;
     }
 }

@@ -51,7 +51,7 @@ public final class TakenStep implements Step {
             of.sharesStore = false;
         }
         if (of.state != state) {
-            of.stateModel = of.actor().states().get(of.state);
+            of.stateModel = of.spec.states[of.state].model;
         }
         if (hasAssigned
                 || of.state != state

@@ -92,7 +92,8 @@ final class TermCompiler {
             return new NameNode.Instances(place(instances.actor().name()), instances.span());
         }
         if (term instanceof Term.FieldOf field) {
-            return new PartNode.Field(compile(field.target()), field.field(), field.span());
+            return new PartNode.Field(
+                    compile(field.target()), field.field(), field.type() == Type.Scalar.SIGNATURE, field.span());
         }
         if (term instanceof Term.ElementOf element) {
             Node target = compile(element.target());

@@ -58,11 +58,16 @@ public final class NativeLibrary {
     }
 
     Value call(NativeModel model, NativeCall at, List<Value> arguments) {
+        return of(model).call(at, arguments);
+    }
+
+    /** @throws UnanswerableException if there is none */
+    Function of(NativeModel model) {
         Function function = find(model.library(), model.name());
         if (function == null) {
             throw new UnanswerableException("this node has no function " + model.library() + "." + model.name());
         }
-        return function.call(at, arguments);
+        return function;
     }
 
     private @Nullable Function find(String library, String name) {

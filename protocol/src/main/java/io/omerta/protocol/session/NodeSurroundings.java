@@ -137,7 +137,7 @@ final class NodeSurroundings implements Surroundings {
         NativeCall at = new NativeCall(self(), session(), nowMillis(), node.chain(), node.segments());
         NativeLibrary natives = node.natives();
         return turn.answers == Answers.UNKEPT
-                ? natives.call(function, at, arguments)
+                ? session.function(function, natives).call(at, arguments)
                 : turn.answers.answer(() -> natives.call(function, at, arguments));
     }
 

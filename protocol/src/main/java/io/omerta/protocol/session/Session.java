@@ -3,6 +3,7 @@ package io.omerta.protocol.session;
 import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.envelope.ReplayWindow;
 import io.omerta.protocol.host.RunningTimers;
+import io.omerta.protocol.language.model.NativeModel;
 import io.omerta.protocol.machine.RunningMachine;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -83,6 +84,11 @@ final class Session extends RunningMachine {
     /** The state that the message which began it has led to; empty until then. */
     private String opening = "";
 
+    /** The native function that it called last, and what its node has for that. */
+    private @Nullable NativeModel called;
+
+    private NativeLibrary.@Nullable Function function;
+
     Session(
             SessionKey key,
             Program.Part part,
@@ -138,6 +144,16 @@ final class Session extends RunningMachine {
     /** A number not used before for messages of a type. */
     long nextSequence(int message) {
         return Integer.toUnsignedLong(sent[message]++);
+    }
+
+    /** @param library that of its node */
+    @SuppressWarnings("ReferenceEquality") // an equal one is merely looked up again
+    NativeLibrary.Function function(NativeModel model, NativeLibrary library) {
+        if (function == null || called != model) {
+            function = library.of(model);
+            called = model;
+        }
+        return function;
     }
 
     void arm(int timer) {

@@ -25,6 +25,9 @@ public final class StructShape {
     /** Depends on all names and their order. */
     private final long namesHash;
 
+    /** So that most names which it lacks are compared with none. */
+    private final long bitsOfFields;
+
     /**
      * A shape whose names obey the rules, with the encodings of its names.
      *
@@ -41,6 +44,15 @@ public final class StructShape {
         this.encodedFields = encodedFields;
         this.encodedBytes = Limits.requireSize(bytes);
         this.namesHash = namesHash(encodedHeader, encodedFields);
+        long bits = 0;
+        for (String field : fields) {
+            bits |= bitOf(field);
+        }
+        this.bitsOfFields = bits;
+    }
+
+    private static long bitOf(String field) {
+        return 1L << field.hashCode();
     }
 
     private static long namesHash(byte[] encodedHeader, byte[][] encodedFields) {
@@ -110,7 +122,7 @@ public final class StructShape {
                 return i;
             }
         }
-        for (int i = 0; i < fields.length; i++) {
+        for (int i = 0; (bitsOfFields & bitOf(field)) != 0 && i < fields.length; i++) {
             if (fields[i].equals(field)) {
                 return i;
             }

@@ -28,6 +28,10 @@ public final class Network {
     private static final long CORRUPTED_BIT = 1L << 31;
     private static final long SIZE_MASK = CORRUPTED_BIT - 1;
 
+    // Purposes of the streams that each message draws from.
+    private static final int DELAY = 0;
+    private static final int LOSS = 1;
+
     private final EventKernel kernel;
     private final NodePopulation population;
     private final PropagationDelays delays;
@@ -38,8 +42,7 @@ public final class Network {
 
     private final boolean randomLoss;
     private final boolean lossy;
-    private final NodeStreams delayStreams;
-    private final NodeStreams lossStreams;
+    private final NodeStreams messageStreams;
     private final NodeStreams faultStreams;
     private final TreeMap<Long, PathOverride> overrides = new TreeMap<>();
 
@@ -86,12 +89,13 @@ public final class Network {
         this.states = new NodeStates(kernel, conditions, nodes, options.heldLimit(), this::heldMessageDropped);
         this.links = new Links(population, options.contention(), options.queueLimitNanos());
         this.randomLoss = options.randomLoss();
-        this.delayStreams = new NodeStreams(streams, "network.delay", nodes);
-        this.lossStreams = new NodeStreams(streams, "network.loss", nodes);
-        this.faultStreams = new NodeStreams(streams, "network.fault", nodes);
+        this.faultStreams = new NodeStreams(streams, nodes, "network.fault");
         options.overrides().forEach(this::override);
         this.lossy = (randomLoss && IntStream.range(0, nodes).anyMatch(node -> population.loss(node) > 0))
                 || overrides.values().stream().anyMatch(override -> override.lossProbability() > 0);
+        this.messageStreams = lossy
+                ? new NodeStreams(streams, nodes, "network.delay", "network.loss")
+                : new NodeStreams(streams, nodes, "network.delay");
     }
 
     private void override(PathOverride override) {
@@ -259,8 +263,8 @@ public final class Network {
         if (!conditions.clear(from, to)) {
             return sendInTrouble(k, from, to, sizeBytes, payload, body, readyAt);
         }
-        long propagationNanos = drawPropagation(from, to, delayStreams.of(from));
-        boolean lost = lossy && lossStreams.of(from).nextBernoulli(accessLoss(from, to));
+        long propagationNanos = drawPropagation(from, to, messageStreams.of(from, DELAY));
+        boolean lost = lossy && messageStreams.of(from, LOSS).nextBernoulli(accessLoss(from, to));
         long start = links.takeUplink(from, readyAt, sizeBytes);
         if (start == Links.FULL) {
             return drop(k, to, from, payload, sizeBytes, DropReason.QUEUE_FULL);
@@ -304,9 +308,9 @@ public final class Network {
             return drop(k, to, from, payload, sizeBytes, DropReason.SENDER_DOWN);
         }
         PathOverride override = overrides.get(pathKey(from, to));
-        long propagationNanos = propagation(override, from, to, delayStreams.of(from));
-        boolean lost = lossy && lossStreams.of(from).nextBernoulli(lossProbability(override, from, to));
-        conditions.decide(from, to, faultStreams.of(from), fate);
+        long propagationNanos = propagation(override, from, to, messageStreams.of(from, DELAY));
+        boolean lost = lossy && messageStreams.of(from, LOSS).nextBernoulli(lossProbability(override, from, to));
+        conditions.decide(from, to, faultStreams.of(from, 0), fate);
         long start = links.takeUplink(from, readyAt + conditions.processingDelayNanos(from), sizeBytes);
         if (start == Links.FULL) {
             return drop(k, to, from, payload, sizeBytes, DropReason.QUEUE_FULL);
@@ -321,7 +325,7 @@ public final class Network {
         launch(k, from, to, size, payload, body, start, propagationNanos + fate.extraDelayNanos());
         if (fate.duplicated()) {
             // Copied beyond the uplink, so it leaves with the original.
-            long copyNanos = propagation(override, from, to, faultStreams.of(from)) + fate.copyExtraDelayNanos();
+            long copyNanos = propagation(override, from, to, faultStreams.of(from, 0)) + fate.copyExtraDelayNanos();
             k.traffic.countDuplicate();
             launch(k, from, to, size, payload, k.handler.copied(body), start, copyNanos);
         }

@@ -25,7 +25,11 @@ final class SessionsUnderWay implements StepWatcher {
 
     @Override
     public Interest interest(String transaction, ActorModel role) {
-        return role.name().equals("Consumer") ? Interest.ARRIVALS : Interest.NONE;
+        return role.name().equals("Consumer")
+                ? Interest.arrivals(state -> ENDS.contains(state.name()))
+                        .andLeaving(state -> state.name().equals("IDLE"))
+                        .andOn(Interest.Occasion.FIRST_STEP)
+                : Interest.NONE;
     }
 
     @Override

@@ -61,7 +61,7 @@ public final class NoHonestCondemned implements SessionCheck {
 
     @Override
     public void signed(SignedBlock block) {
-        findings.expect(true, block.timeNanos(), () -> "");
+        findings.held(1);
     }
 
     @Override

@@ -70,9 +70,10 @@ public final class OneResult implements SessionCheck {
             return;
         }
         Value first = known.putIfAbsent(step.key().session(), result);
-        findings.expect(
-                first == null || first.equals(result),
-                step.timeNanos(),
-                () -> step + " with " + result + ", where another has " + first);
+        if (first == null || Value.areEqual(first, result)) {
+            findings.held(1);
+        } else {
+            findings.expect(false, step.timeNanos(), () -> step + " with " + result + ", where another has " + first);
+        }
     }
 }

@@ -83,9 +83,10 @@ public final class WitnessHoldings {
     }
 
     private void put(Name name, Hash session, SignedBlock block, long micros, long untilMillis, boolean isCharged) {
-        Held before = of(name).get(session);
+        Map<Hash, Held> sessions = of(name);
+        Held before = sessions.get(session);
         long since = before == null ? block.timeNanos() : before.sinceNanos();
-        of(name).put(session, new Held(name.node(), session, micros, untilMillis, since, isCharged));
+        sessions.put(session, new Held(name.node(), session, micros, untilMillis, since, isCharged));
     }
 
     private Map<Hash, Held> of(Name name) {
