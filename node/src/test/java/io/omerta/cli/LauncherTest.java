@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,9 @@ import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -44,6 +48,7 @@ class LauncherTest {
             """;
 
     private static final String SAMPLE = "scenarios/version-1/happy-path.yaml";
+    private static final String INLINED = "scenarios/inlined-methods.txt";
     private static final String PREPARING = "preparing omerta";
 
     @TempDir
@@ -411,6 +416,45 @@ class LauncherTest {
         builder.environment().put("OMERTA_JAVA_OPTS", options);
 
         assertEquals(new Ended(0, home + " []\n", ""), await(builder.start()));
+    }
+
+    @Test
+    void aStartThatUsesNoArchiveMakesNone() throws Exception {
+        writeSample("");
+
+        Ended ended = await(start(home.resolve("omerta"), "node", "start"));
+
+        assertEquals(2, ended.code(), ended.err());
+        assertFalse(ended.err().contains(PREPARING), ended.err());
+    }
+
+    @Test
+    void javaTakesTheMethodsToInlineWithoutAWord() throws Exception {
+        Files.createDirectories(home.resolve(INLINED).getParent());
+        Files.copy(projectFolder().resolve(INLINED), home.resolve(INLINED));
+        Files.writeString(home.resolve("scenario.yaml"), "workload: {type: sessions}");
+
+        String out =
+                await(start(home.resolve("omerta"), "run", "scenario.yaml")).out();
+
+        assertTrue(out.contains("-XX:CompileCommandFile=" + home.resolve(INLINED)), out);
+        assertEquals(2, out.lines().count(), out);
+    }
+
+    /** Java says nothing of a name that it does not find. */
+    @Test
+    void theMethodsToInlineExist() throws Exception {
+        List<MatchResult> methods = Pattern.compile("(?m)^inline (.+)::(.+)$")
+                .matcher(Files.readString(projectFolder().resolve(INLINED)))
+                .results()
+                .toList();
+
+        assertFalse(methods.isEmpty());
+        for (MatchResult method : methods) {
+            Stream<String> names = Stream.of(Class.forName(method.group(1)).getDeclaredMethods())
+                    .map(Method::getName);
+            assertTrue(method.group(2).equals("<init>") || names.anyMatch(method.group(2)::equals), method.group());
+        }
     }
 
     /** The stand-in fails at one that is not empty. */
