@@ -88,15 +88,14 @@ public final class MachineSpec {
      * @param at what a view that is too large for a value is a fault of
      */
     Struct view(PeerId peer, MachineView machine, int @Nullable [] visible, Node at) {
-
         int variables = initial.store.length;
-        Value[] fields = new Value[2 + variables];
+        Value[] fields = new Value[ActorModel.FIRST_VARIABLE + variables];
         fields[0] = states[machine.stateNumber()].name;
         fields[1] = peer;
-        System.arraycopy(initial.store, 0, fields, 2, variables);
+        System.arraycopy(initial.store, 0, fields, ActorModel.FIRST_VARIABLE, variables);
         for (int i = 0; i < (visible == null ? variables : visible.length); i++) {
             int slot = visible == null ? i : visible[i];
-            fields[2 + slot] = machine.variable(slot);
+            fields[ActorModel.FIRST_VARIABLE + slot] = machine.variable(slot);
         }
         return CompositeNode.struct(at, view.shape(), fields);
     }
