@@ -9,20 +9,24 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.stats.Observation;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the trace hashes of a message changes the hash and nothing else. */
 class TracedValuesTest {
-    private record Run(String trace, List<Observation> observations) {}
+    private record Run(String trace, List<Observation> observations, List<String> records) {}
 
     private static Run run(String file, String... settings) throws Exception {
         Scenario loaded = ScenarioLoader.load(Path.of(file), List.of(settings));
         EventKernel kernel = new PrimitiveKernel(loaded.queue());
         ScenarioModel model = new ScenarioModel(loaded, 1, kernel, AgentServices.recorded(loaded));
         model.run();
-        return new Run(kernel.trace().sha256(), model.model().observations());
+        List<String> records = model.model().records().stream()
+                .map(table -> Arrays.deepToString(table.rows()))
+                .toList();
+        return new Run(kernel.trace().sha256(), model.model().observations(), records);
     }
 
     @ParameterizedTest
