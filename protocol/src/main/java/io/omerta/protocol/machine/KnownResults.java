@@ -81,6 +81,9 @@ public final class KnownResults {
         if (value instanceof Struct struct) {
             return Sketch.of(struct);
         }
+        if (value instanceof Value.EnumMember || value instanceof Value.Int || value instanceof Value.Bool) {
+            return value.hashCode();
+        }
         return value instanceof ValueList list && list.size() > 0 ? list.size() + glance(list.get(list.size() - 1)) : 0;
     }
 }

@@ -6,6 +6,7 @@ import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.check.ImportSource;
 import io.omerta.protocol.language.source.Source;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -61,5 +62,10 @@ class KnownResultsTest {
     @CsvSource({"2, 1", "9, 2"})
     void onlyTheRecordOfEqualArgumentsIsNotMadeAgain(int second, int expected) {
         assertEquals(expected, questions("one = BOXED(2).content\nother = BOXED(" + second + ").content"));
+    }
+
+    @Test
+    void callsThatDifferOnlyInANumberDoNotDisplaceEachOther() {
+        assertEquals(2, questions("one = BOXED(2).content\nother = BOXED(3).content\n".repeat(3)));
     }
 }
