@@ -444,7 +444,7 @@ class LauncherTest {
     /** Java says nothing of a name that it does not find. */
     @Test
     void theMethodsToInlineExist() throws Exception {
-        List<MatchResult> methods = Pattern.compile("(?m)^inline (.+)::(.+)$")
+        List<MatchResult> methods = Pattern.compile("(?m)^(?:dont)?inline (.+)::(.+)$")
                 .matcher(Files.readString(projectFolder().resolve(INLINED)))
                 .results()
                 .toList();
