@@ -1,6 +1,7 @@
 package io.omerta.protocol.machine;
 
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Octets;
 import io.omerta.protocol.wire.Sketch;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
@@ -81,7 +82,7 @@ public final class KnownResults {
         if (value instanceof Struct struct) {
             return Sketch.of(struct);
         }
-        if (value instanceof Value.EnumMember || value instanceof Value.Int || value instanceof Value.Bool) {
+        if (value.depth() == 0 && !(value instanceof Octets)) {
             return value.hashCode();
         }
         return value instanceof ValueList list && list.size() > 0 ? list.size() + glance(list.get(list.size() - 1)) : 0;
