@@ -10,18 +10,12 @@ import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Text;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction that a node takes part in, with what guards each of its roles. */
 final class Program {
-    /**
-     * What runs in one role.
-     *
-     * @param messages how many types of them it sends
-     */
-    record Part(Program program, String role, Text name, MachineSpec machine, Admission admission, int messages) {}
+    /** What runs in one role. */
+    record Part(Program program, String role, Text name, MachineSpec machine, Admission admission) {}
 
     final String id;
     final Text name;
@@ -38,7 +32,6 @@ final class Program {
 
     private final List<MessageModel> messages;
     private final @Nullable Form[] forms;
-    private final int[] placesAtSender;
 
     Program(TransactionSpec transaction, Hasher hasher, Verifier verifier, int payloadsMax) {
         KnownPayloads known = new KnownPayloads(payloadsMax);
@@ -48,11 +41,6 @@ final class Program {
         this.hashOfId = id.hashCode();
         this.messages = transaction.model().messages();
         this.forms = new Form[messages.size()];
-        this.placesAtSender = new int[messages.size()];
-        Map<String, Integer> sentBy = new TreeMap<>();
-        for (MessageModel message : messages) {
-            placesAtSender[message.number()] = sentBy.merge(message.sender(), 1, Integer::sum) - 1;
-        }
         this.parts = transaction.machines().stream()
                 .map(machine -> {
                     String role = machine.model().name().intern();
@@ -61,8 +49,7 @@ final class Program {
                             role,
                             new Text(role),
                             machine,
-                            new Admission(transaction, role, hasher, verifier, known),
-                            sentBy.getOrDefault(role, 0));
+                            new Admission(transaction, role, hasher, verifier, known));
                 })
                 .toArray(Part[]::new);
     }
@@ -78,9 +65,8 @@ final class Program {
         return null;
     }
 
-    /** The place of a message, by its number, among those that the same role sends. */
-    int placeAtSender(int number) {
-        return placesAtSender[number];
+    int messages() {
+        return forms.length;
     }
 
     /** How a message is addressed, by its number. */

@@ -26,7 +26,7 @@ final class Session extends RunningMachine {
     final Timers timers = new Timers();
     final ReplayWindow window = new ReplayWindow();
 
-    /** How many messages it has sent, by {@link Program#placeAtSender}. */
+    /** How many messages it has sent, by the number of their type. */
     private final int[] sent;
 
     final SessionKey key;
@@ -105,7 +105,7 @@ final class Session extends RunningMachine {
         this.isOwn = opener.equals(self);
         this.observer = observer.stepsOf(key);
         this.isCompared = isCompared;
-        this.sent = new int[part.messages()];
+        this.sent = new int[part.program().messages()];
     }
 
     /** Whether a message is of its session and transaction. */
@@ -143,7 +143,7 @@ final class Session extends RunningMachine {
 
     /** A number not used before for messages of a type. */
     long nextSequence(int message) {
-        return Integer.toUnsignedLong(sent[part.program().placeAtSender(message)]++);
+        return Integer.toUnsignedLong(sent[message]++);
     }
 
     /** @param library that of its node */

@@ -13,19 +13,6 @@ import java.util.Set;
 
 /** What happened how often, so that a run in which nothing happened does not pass for one in which nothing went wrong. */
 final class SessionMarks implements StepWatcher {
-    /** The states that count, beside {@link SessionStep#OUTCOMES}. */
-    private static final List<String> COUNTED = List.of(
-            "LOCKED",
-            "SERVING",
-            "RUNNING",
-            "RUNNING_OUT",
-            "ENDED",
-            "PAID",
-            "CLOSED",
-            "RELEASED",
-            "SERVICE_PHASE",
-            "SESSION_ENDED");
-
     private final boolean runsMachines;
     private long begun;
     private long locked;
@@ -63,9 +50,7 @@ final class SessionMarks implements StepWatcher {
 
     @Override
     public Interest interest(String transaction, ActorModel role) {
-        Interest ofParty = Interest.arrivals(
-                state -> COUNTED.contains(state.name()) || SessionStep.OUTCOMES.contains(state.name()));
-        return (role.name().equals("Witness") ? Interest.NONE : ofParty).andSending(SessionStep.LOCK_RESULT);
+        return (role.name().equals("Witness") ? Interest.NONE : Interest.ARRIVALS).andSending(SessionStep.LOCK_RESULT);
     }
 
     @Override

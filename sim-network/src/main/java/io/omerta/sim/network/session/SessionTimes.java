@@ -9,13 +9,9 @@ import io.omerta.sim.study.Records;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** When each session came how far, as its honest consumer and provider saw it. */
 final class SessionTimes implements StepWatcher {
@@ -23,17 +19,12 @@ final class SessionTimes implements StepWatcher {
     private static final int PROVIDER = 1;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /**
-     * A column of times.
-     *
-     * @param states in which it may be reached, beside {@link SessionStep#OUTCOMES}
-     */
-    private record Milestone(String column, List<String> states, Predicate<SessionStep> isReached) {
+    /** A column of times. */
+    private record Milestone(String column, Predicate<SessionStep> isReached) {
         /** When the machine of a role came into a state, in one version of the protocol or the other. */
         Milestone(String column, String transaction, String role, String state, String stateOfVersion2) {
             this(
                     column,
-                    List.of(state, stateOfVersion2),
                     step -> (state.equals("SETTLED")
                                     ? step.settles(role)
                                     : step.enters(role, state) && step.isOf(transaction))
@@ -48,20 +39,13 @@ final class SessionTimes implements StepWatcher {
             new Milestone("settled_s", "02", "Consumer", "SETTLED", "PAID"),
             new Milestone("paid_s", "02", "Provider", "SETTLED", "CLOSED"),
             new Milestone("released_s", "00", "Consumer", "RELEASED", "ABANDONED"),
-            new Milestone("failed_s", List.of(), SessionStep::failsLock));
-
-    private static final Set<String> STATES = Stream.concat(
-                    SessionStep.OUTCOMES.stream(),
-                    MILESTONES.stream().flatMap(milestone -> milestone.states().stream()))
-            .collect(Collectors.toCollection(LinkedHashSet::new));
+            new Milestone("failed_s", SessionStep::failsLock));
 
     private final Map<Hash, double[]> sessions = new LinkedHashMap<>();
 
     @Override
     public Interest interest(String transaction, ActorModel role) {
-        return List.of("Consumer", "Provider").contains(role.name())
-                ? Interest.arrivals(state -> STATES.contains(state.name())).andOn(Interest.Occasion.FIRST_STEP)
-                : Interest.NONE;
+        return List.of("Consumer", "Provider").contains(role.name()) ? Interest.ARRIVALS : Interest.NONE;
     }
 
     @Override
@@ -69,7 +53,7 @@ final class SessionTimes implements StepWatcher {
         int party = step.key().role().equals("Consumer")
                 ? CONSUMER
                 : step.key().role().equals("Provider") ? PROVIDER : -1;
-        if (party < 0 || !step.isArrival() || (step.before() != null && !STATES.contains(step.state()))) {
+        if (party < 0 || !step.isArrival()) {
             return;
         }
         double[] row = sessions.computeIfAbsent(step.key().session(), any -> {

@@ -38,10 +38,6 @@ public record SessionStep(
     /** The message in which witnesses tell what they have decided. */
     public static final String LOCK_RESULT = "LOCK_RESULT_FOR_SIGNATURE";
 
-    /** The states by which a party {@link #settles} or {@link #failsLock fails}. */
-    public static final List<String> OUTCOMES =
-            List.of("SETTLED", "SETTLED_UNDER_PROTEST", "FAILED", "ABANDONED", "UNWANTED", "UNRELEASED");
-
     /** Of a step from one configuration to another. */
     public SessionStep(
             long timeNanos,
