@@ -148,26 +148,11 @@ final class ListBuiltins {
         int count = 0;
         for (int i = 0; i < list.size(); i++) {
             Value element = list.get(i);
-            if (seen == null ? !isAmong(element, kept, count) : seen.add(element)) {
+            if (seen == null ? !Value.isAmong(element, kept, count) : seen.add(element)) {
                 kept[count++] = element;
             }
         }
         return part(list, kept, count);
-    }
-
-    @SuppressWarnings("ReferenceEquality") // a repeated one is mostly the same object, and then no other is read
-    private static boolean isAmong(Value sought, Value[] values, int count) {
-        for (int i = 0; i < count; i++) {
-            if (values[i] == sought) {
-                return true;
-            }
-        }
-        for (int i = 0; i < count; i++) {
-            if (Value.areEqual(sought, values[i])) {
-                return true;
-            }
-        }
-        return false;
     }
 
     static Value take(BuiltinNode call, Frame frame) {

@@ -106,6 +106,22 @@ public abstract sealed class Value implements Comparable<Value>
         return one instanceof Words words ? words.hasWordsOf((Words) other) : one.equals(other);
     }
 
+    /** Whether one of the first so many values equals another. Mostly it is that very object, and then no other is read. */
+    @SuppressWarnings("ReferenceEquality")
+    public static boolean isAmong(Value sought, Value[] values, int count) {
+        for (int i = 0; i < count; i++) {
+            if (values[i] == sought) {
+                return true;
+            }
+        }
+        for (int i = 0; i < count; i++) {
+            if (areAlike(sought, values[i])) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether two arrays have equal values in each place. */
     public static boolean areAllEqual(Value[] some, Value[] others) {
         if (some.length != others.length) {

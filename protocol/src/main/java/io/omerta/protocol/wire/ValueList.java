@@ -93,15 +93,9 @@ public final class ValueList extends Value {
         return -1;
     }
 
-    /** Whether an element equals a value. Mostly it is that very object, and then no other is read. */
-    @SuppressWarnings("ReferenceEquality")
+    /** Whether an element equals a value. */
     public boolean contains(Value sought) {
-        for (Value element : elements) {
-            if (element == sought) {
-                return true;
-            }
-        }
-        return indexOf(sought) >= 0;
+        return isAmong(sought, elements, elements.length);
     }
 
     /** Whether no two elements are equal. The first answer takes time in the square of their number. */
