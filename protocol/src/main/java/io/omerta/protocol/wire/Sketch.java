@@ -14,8 +14,8 @@ public final class Sketch {
         if (value instanceof Struct struct) {
             return of(struct);
         }
-        if (value instanceof Value.Timestamp time) {
-            return time.hashCode();
+        if (value instanceof Value.Numeric numeric) {
+            return numeric.hashCode();
         }
         return value instanceof Signature ? 1 : ofOther(value);
     }

@@ -94,10 +94,9 @@ public final class StructuralHash {
                 a = first(first(first(first(a, four.w0), four.w1), four.w2), four.w3);
                 b = second(second(second(second(b, four.w0), four.w1), four.w2), four.w3);
                 words += 4;
-            } else if (value instanceof Value.Int || value instanceof Value.Timestamp) {
-                long number = value instanceof Value.Int whole ? whole.value() : ((Value.Timestamp) value).millis();
-                a = first(a, number);
-                b = second(b, number);
+            } else if (value instanceof Value.Numeric numeric) {
+                a = first(a, numeric.number);
+                b = second(b, numeric.number);
                 words++;
             } else {
                 h1 = a;
@@ -128,8 +127,6 @@ public final class StructuralHash {
             add(bool.value() ? 1 : 0);
         } else if (value instanceof Value.EnumMember member) {
             addText(member.name());
-        } else if (value instanceof Value.Fixed fraction) {
-            add(fraction.micros());
         } else if (value instanceof ValueMap map) {
             addAll(map.keys);
             addAll(map.values);

@@ -10,17 +10,7 @@ package io.omerta.protocol.wire;
  * <p>{@code toString} gives the notation of the test vectors.
  */
 public abstract sealed class Value implements Comparable<Value>
-        permits Value.Absent,
-                Value.Bool,
-                Value.Int,
-                Value.Fixed,
-                Value.Timestamp,
-                Text,
-                Value.EnumMember,
-                Octets,
-                ValueList,
-                ValueMap,
-                Struct {
+        permits Value.Absent, Value.Bool, Value.Numeric, Text, Value.EnumMember, Octets, ValueList, ValueMap, Struct {
     private static final Kind[] KINDS = Kind.values();
     private static final int KIND_BITS = 4;
     private static final int DEPTH_BITS = 7;
@@ -191,99 +181,85 @@ public abstract sealed class Value implements Comparable<Value>
         }
     }
 
+    /** What is one number, whatever it counts. */
+    public abstract static sealed class Numeric extends Value permits Int, Fixed, Timestamp {
+        final long number;
+
+        private Numeric(Kind kind, long number) {
+            super(kind, 1 + Tag.magnitudeBytes(number));
+            this.number = number;
+        }
+
+        /** An integer itself, millionths of a fraction, milliseconds of a time. */
+        public final long number() {
+            return number;
+        }
+
+        @Override
+        public final boolean equals(Object other) {
+            return other instanceof Numeric that && number == that.number && kindNumber() == that.kindNumber();
+        }
+
+        @Override
+        public final int hashCode() {
+            return Long.hashCode(number);
+        }
+    }
+
     /**
      * An integer of 64 bits, signed. The protocol type {@code uint} is the half from 0 upwards: a literal then has the
      * same encoding, and the same hash, whichever of the two types it is given, and no arithmetic is unsigned.
      */
-    public static final class Int extends Value {
-        private final long value;
-
+    public static final class Int extends Numeric {
         public Int(long value) {
-            super(Kind.INT, 1 + Tag.magnitudeBytes(value));
-            this.value = value;
+            super(Kind.INT, value);
         }
 
         public long value() {
-            return value;
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Int that && value == that.value;
-        }
-
-        @Override
-        public int hashCode() {
-            return Long.hashCode(value);
+            return number;
         }
 
         @Override
         public String toString() {
-            return Long.toString(value);
+            return Long.toString(number);
         }
     }
 
     /** An amount of money or another exact fraction, in millionths. */
-    public static final class Fixed extends Value {
-        private final long micros;
-
+    public static final class Fixed extends Numeric {
         public Fixed(long micros) {
-            super(Kind.FIXED, 1 + Tag.magnitudeBytes(micros));
-            this.micros = micros;
+            super(Kind.FIXED, micros);
         }
 
         public long micros() {
-            return micros;
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Fixed that && micros == that.micros;
-        }
-
-        @Override
-        public int hashCode() {
-            return Long.hashCode(micros);
+            return number;
         }
 
         @Override
         public String toString() {
-            long whole = micros / 1_000_000;
-            long fraction = micros % 1_000_000;
+            long whole = number / 1_000_000;
+            long fraction = number % 1_000_000;
             String digits = Long.toString(1_000_000 + (fraction < 0 ? -fraction : fraction));
-            return (micros < 0 && whole == 0 ? "-" : "") + whole + "." + digits.substring(1);
+            return (number < 0 && whole == 0 ? "-" : "") + whole + "." + digits.substring(1);
         }
     }
 
     /** A time in milliseconds since the epoch of the host's clock, at least 0. */
-    public static final class Timestamp extends Value {
-        private final long millis;
-
+    public static final class Timestamp extends Numeric {
         public Timestamp(long millis) {
-            super(Kind.TIMESTAMP, 1 + Tag.magnitudeBytes(millis));
+            super(Kind.TIMESTAMP, millis);
             if (millis < 0) {
                 throw new IllegalArgumentException("a timestamp is at least 0 ms, but was " + millis);
             }
-            this.millis = millis;
         }
 
         public long millis() {
-            return millis;
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Timestamp that && millis == that.millis;
-        }
-
-        @Override
-        public int hashCode() {
-            return Long.hashCode(millis);
+            return number;
         }
 
         @Override
         public String toString() {
-            return "@" + millis;
+            return "@" + number;
         }
     }
 

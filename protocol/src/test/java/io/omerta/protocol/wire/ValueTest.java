@@ -169,4 +169,15 @@ class ValueTest {
         assertEquals(
                 List.of(0, 1, 0), List.of(twice.indexOf(five), once.indexOf(five), once.indexOf(new Value.Int(4))));
     }
+
+    @Test
+    void oneNumberInDifferentKindsIsDifferentValues() {
+        List<Value.Numeric> fives = List.of(new Value.Int(5), new Value.Fixed(5), new Value.Timestamp(5));
+        for (Value.Numeric one : fives) {
+            assertEquals(5, one.number());
+            for (Value other : fives) {
+                assertEquals(one.kind() == other.kind(), one.equals(other), one + " and " + other);
+            }
+        }
+    }
 }
