@@ -32,7 +32,7 @@ abstract class Action {
 
         @Override
         void write(Code code) {
-            code.frame().push(slot).value(value).call(Frame.class, "assign");
+            code.frame().push(slot).value(value).call(Store.class, "assign");
         }
     }
 
@@ -52,8 +52,8 @@ abstract class Action {
 
         @Override
         void write(Code code) {
-            code.frame().push(slot).frame().push(slot).call(Frame.class, "variable");
-            code.constant(value).present(value).call(Action.class, "appended").call(Frame.class, "assign");
+            code.frame().push(slot).frame().push(slot).call(Store.class, "variable");
+            code.constant(value).present(value).call(Action.class, "appended").call(Store.class, "assign");
         }
     }
 

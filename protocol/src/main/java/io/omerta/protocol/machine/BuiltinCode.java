@@ -47,6 +47,28 @@ record BuiltinCode(BuiltinNode call, Code code) {
         return true;
     }
 
+    /** Jumps if the result is that truth; false, with nothing written, if there is no way without a value. */
+    boolean jump(boolean when, Label target) {
+        switch (call.builtin) {
+            case CONTAINS -> code.list(call.argument(0))
+                    .present(call.argument(1))
+                    .call(ValueList.class, "contains")
+                    .jumpIf(when, target);
+            case ANY, ALL -> {
+                boolean decisive = call.builtin == Builtin.ANY;
+                Label end = new Label();
+                each(list(), (body, element) -> body.writeJump(code, decisive, decisive == when ? target : end));
+                if (decisive != when) {
+                    code.jump(Opcodes.GOTO, target).mark(end);
+                }
+            }
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
     void value() {
         if (call.builtin != Builtin.NOW && number()) {
             NumberNode.writeBoxing(code, call.type);
@@ -55,9 +77,7 @@ record BuiltinCode(BuiltinNode call, Code code) {
         switch (call.builtin) {
             case NOW -> code.constant(call).frame().call(HostBuiltins.class, "now");
             case LOAD -> code.value(call.argument(0));
-            case CONTAINS -> code.list(call.argument(0))
-                    .present(call.argument(1))
-                    .call(ListBuiltins.class, "has");
+            case CONTAINS, ANY, ALL -> code.truth(call).call(TruthNode.class, "boxed");
             case DISTINCT -> code.list(call.argument(0)).call(ListBuiltins.class, "firsts");
             case HASH -> code.constant(call)
                     .frame()
@@ -75,9 +95,7 @@ record BuiltinCode(BuiltinNode call, Code code) {
                     .present(call.argument(0))
                     .present(call.argument(1))
                     .call(EvidenceBuiltins.SignedBy.class, "of");
-            case ANY -> search(true, element -> code.constant(Value.Bool.TRUE), Value.Bool.FALSE);
-            case ALL -> search(false, element -> code.constant(Value.Bool.FALSE), Value.Bool.TRUE);
-            case FIND -> search(true, code::load, Value.Absent.INSTANCE);
+            case FIND -> find();
             case FILTER -> filter();
             case REDUCE -> reduce();
             case MAP -> {
@@ -149,15 +167,14 @@ record BuiltinCode(BuiltinNode call, Code code) {
         code.load(sum);
     }
 
-    private void search(boolean truth, IntConsumer found, Value none) {
+    private void find() {
         Label next = new Label();
         Label end = new Label();
         each(list(), (body, element) -> {
-            body.writeJump(code, !truth, next);
-            found.accept(element);
-            code.jump(Opcodes.GOTO, end).mark(next);
+            body.writeJump(code, false, next);
+            code.load(element).jump(Opcodes.GOTO, end).mark(next);
         });
-        code.constant(none).mark(end);
+        code.constant(Value.Absent.INSTANCE).mark(end);
     }
 
     private int arrayFor(int list) {

@@ -7,6 +7,7 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import io.omerta.protocol.wire.ValueMap;
 import java.util.Arrays;
+import org.objectweb.asm.Label;
 
 /** A call of a built-in function. Arguments are evaluated in order, by what the function computes. */
 final class BuiltinNode extends Node {
@@ -50,6 +51,13 @@ final class BuiltinNode extends Node {
     void writeNumber(Code code) {
         if (!new BuiltinCode(this, code).number()) {
             super.writeNumber(code);
+        }
+    }
+
+    @Override
+    void writeJump(Code code, boolean when, Label target) {
+        if (!new BuiltinCode(this, code).jump(when, target)) {
+            super.writeJump(code, when, target);
         }
     }
 

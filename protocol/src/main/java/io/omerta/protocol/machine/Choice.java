@@ -59,16 +59,16 @@ final class Choice extends Tiered {
             Transition transition = transitions[i];
             Label next = new Label();
             Label refused = new Label();
-            if (transition.collect != null || transition.timer != Transition.NO_TIMER) {
-                code.constant(transition)
-                        .frame()
-                        .call(Transition.class, "isCandidate")
-                        .jump(Opcodes.IFEQ, next);
-            }
+            transition.writeUnlessCandidate(code, next);
             if (transition.guard != null) {
                 transition.guard.writeJump(code, false, refused);
             }
-            code.apart(transition.then::write).leave().mark(refused);
+            if (transitions.length == 1 && transition.collect == null) {
+                transition.then.write(code); // taken nearly every time
+            } else {
+                code.apart(transition.then::write).leave();
+            }
+            code.mark(refused);
             if (transition.otherwise != null) {
                 code.load(fallback).push(i).call(Integer.class, "min").storeIn(fallback);
             }

@@ -63,7 +63,7 @@ final class Code {
     }
 
     Code list(Node node) {
-        return present(node).cast(ValueList.class);
+        return value(node).constant(node).call(Node.class, "asList");
     }
 
     Code number(Node node) {
@@ -211,11 +211,6 @@ final class Code {
 
     Code pushLong(long number) {
         method.lconst(number);
-        return this;
-    }
-
-    Code cast(Class<?> type) {
-        method.checkcast(Type.getType(type));
         return this;
     }
 

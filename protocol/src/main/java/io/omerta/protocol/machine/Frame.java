@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the evaluation of one step reads and, in its locals and the store, writes. */
-final class Frame {
+/** What the evaluation of one step reads and writes. One object with the store, which nearly every expression reads. */
+final class Frame extends Store {
     /** Units of work that one macro-step may take. */
     static final int WORK_MAX = 1_000_000;
 
@@ -27,7 +27,7 @@ final class Frame {
     private List<Value> instances;
 
     Value[] locals;
-    final Store store;
+
     final VoteCount votes = new VoteCount();
 
     @Nullable
@@ -50,9 +50,9 @@ final class Frame {
     /** For the steps of machines, each of which {@link #begin(Surroundings, RunningMachine) begins}. */
     @SuppressWarnings("NullAway.Init")
     Frame(Execution execution) {
+        super(new Value[0]);
         this.execution = execution;
-        this.store = new Store(new Value[0]);
-        this.locals = store.values;
+        this.locals = values;
         this.instances = List.of();
     }
 
@@ -61,9 +61,9 @@ final class Frame {
     }
 
     Frame(Execution execution, Surroundings surroundings, Value[] store, Value[] locals, List<Value> instances) {
+        super(store);
         this.execution = execution;
         this.surroundings = surroundings;
-        this.store = new Store(store);
         this.locals = locals;
         this.instances = instances;
     }
@@ -71,7 +71,7 @@ final class Frame {
     /** Another step begins. */
     void begin(Surroundings around, RunningMachine machine) {
         surroundings = around;
-        store.begin(machine.store, machine.sharesStore);
+        begin(machine.store, machine.sharesStore);
         expired = machine.expired;
         sender = null;
         nowMillis = -1;
@@ -122,16 +122,12 @@ final class Frame {
         };
     }
 
+    boolean hasExpired(int timer) {
+        return (expired & 1L << timer) != 0;
+    }
+
     Value local(int index) {
         return locals[index];
-    }
-
-    Value variable(int slot) {
-        return store.values[slot];
-    }
-
-    void assign(int slot, Value value) {
-        store.assign(slot, value);
     }
 
     Value instances(int actor) {

@@ -93,11 +93,7 @@ final class ListBuiltins {
     }
 
     static Value contains(BuiltinNode call, Frame frame) {
-        return has(call.list(frame, 0), call.present(frame, 1));
-    }
-
-    static Value has(ValueList list, Value sought) {
-        return TruthNode.boxed(list.contains(sought));
+        return TruthNode.boxed(call.list(frame, 0).contains(call.present(frame, 1)));
     }
 
     static Value append(BuiltinNode call, Frame frame) {

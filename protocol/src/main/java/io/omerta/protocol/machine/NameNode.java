@@ -49,7 +49,7 @@ abstract class NameNode extends Node {
 
         @Override
         void writeValue(Code code) {
-            code.frame().push(slot).call(Frame.class, "variable");
+            code.frame().push(slot).call(Store.class, "variable");
         }
     }
 

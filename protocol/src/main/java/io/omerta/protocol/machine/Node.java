@@ -2,6 +2,7 @@ package io.omerta.protocol.machine;
 
 import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import org.objectweb.asm.Label;
 
 /**
@@ -48,14 +49,8 @@ abstract class Node {
     }
 
     static long asNumber(Value value, Node at) {
-        if (value instanceof Value.Int integer) {
-            return integer.value();
-        }
-        if (value instanceof Value.Timestamp time) {
-            return time.millis();
-        }
-        if (value instanceof Value.Fixed fraction) {
-            return fraction.micros();
+        if (value instanceof Value.Numeric numeric) {
+            return numeric.number();
         }
         throw at.isNull();
     }
@@ -63,6 +58,13 @@ abstract class Node {
     static boolean asTruth(Value value, Node at) {
         if (value instanceof Value.Bool bool) {
             return bool.value();
+        }
+        throw at.isNull();
+    }
+
+    static ValueList asList(Value value, Node at) {
+        if (value instanceof ValueList list) {
+            return list;
         }
         throw at.isNull();
     }

@@ -43,21 +43,21 @@ abstract class PartNode extends Node {
         }
 
         static Value of(Value record, Node at, int place) {
+            if (record instanceof Struct struct && place >= struct.size()) {
+                throw unsigned(struct, at);
+            }
             Value field = inPlace(record, at, place);
             return place == ((Struct) record).size() - 1 && field instanceof Signature signature
                     ? signature.detached()
                     : field;
         }
 
+        /** Of a field that is no signature, and so is never lacking. */
         static Value inPlace(Value record, Node at, int place) {
-            if (record instanceof Struct struct && place < struct.size()) {
+            if (record instanceof Struct struct) {
                 return struct.get(place);
             }
-            throw lacking(record, at);
-        }
-
-        private static EvaluationFault lacking(Value record, Node at) {
-            return record instanceof Struct struct ? unsigned(struct, at) : at.isNull();
+            throw at.isNull();
         }
     }
 

@@ -16,6 +16,15 @@ public interface Step {
     /** What the host is to do, in order; unmodifiable. */
     List<MachineEffect> effects();
 
+    default int effectCount() {
+        return effects().size();
+    }
+
+    /** One of the {@link #effects}, without the cast that taking it from a list costs. */
+    default MachineEffect effect(int place) {
+        return effects().get(place);
+    }
+
     /** At least the {@link #bitOf bits} of the variables that are no longer the same object. */
     long assigned();
 

@@ -122,7 +122,7 @@ public final class Stepper {
         long expiredBefore = frame.expired;
         long composedBefore = running.composed;
         Configuration.Waiting[] waitingBefore = running.waiting;
-        int assignmentsBefore = frame.store.assignments();
+        int assignmentsBefore = frame.assignments();
         Value[] locals = frame.locals;
         int effectsBefore = frame.effectCount();
         Fault fault;
@@ -146,7 +146,7 @@ public final class Stepper {
         frame.expired = expiredBefore;
         running.composed = composedBefore;
         running.waiting = waitingBefore;
-        frame.store.keep(assignmentsBefore);
+        frame.keepAssignments(assignmentsBefore);
         frame.locals = locals;
         frame.keepEffects(effectsBefore);
         frame.mayAppendOrFault = true;

@@ -4,7 +4,7 @@ import io.omerta.protocol.wire.Value;
 import java.util.Arrays;
 
 /** The variables of a machine during a step, and what they were before each assignment, so that assignments can be taken back. */
-final class Store {
+class Store {
     private static final int[] NO_SLOTS = {};
     private static final Value[] NO_VALUES = {};
 
@@ -23,6 +23,10 @@ final class Store {
     /** @param shared never written to */
     Store(Value[] shared) {
         this.values = shared;
+    }
+
+    final Value variable(int slot) {
+        return values[slot];
     }
 
     /** Another step begins. */
@@ -59,7 +63,7 @@ final class Store {
     }
 
     /** Takes back all assignments but the first so many. */
-    void keep(int count) {
+    void keepAssignments(int count) {
         while (assignments > count) {
             assignments--;
             values[slots[assignments]] = overwritten[assignments];

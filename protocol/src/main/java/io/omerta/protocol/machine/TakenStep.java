@@ -44,10 +44,10 @@ public final class TakenStep implements Step {
     /** Gives the machine what the frame holds of it. */
     void end() {
         RunningMachine of = machine;
-        boolean hasAssigned = frame.store.assignments() > 0;
+        boolean hasAssigned = frame.assignments() > 0;
         of.expired = frame.expired;
         if (hasAssigned && of.sharesStore) {
-            of.store = frame.store.values;
+            of.store = frame.values;
             of.sharesStore = false;
         }
         if (of.state != state) {
@@ -89,6 +89,16 @@ public final class TakenStep implements Step {
     }
 
     @Override
+    public int effectCount() {
+        return frame.effectCount();
+    }
+
+    @Override
+    public MachineEffect effect(int place) {
+        return frame.effect(Objects.checkIndex(place, effectCount()));
+    }
+
+    @Override
     public long sent() {
         return frame.sent;
     }
@@ -100,7 +110,7 @@ public final class TakenStep implements Step {
 
     @Override
     public long assigned() {
-        return frame.store.assigned;
+        return frame.assigned;
     }
 
     @Override
@@ -129,7 +139,7 @@ public final class TakenStep implements Step {
 
         @Override
         public Value variable(int slot) {
-            return frame.store.atFirst(slot);
+            return frame.atFirst(slot);
         }
 
         @Override
@@ -143,7 +153,7 @@ public final class TakenStep implements Step {
     private final class Effects extends AbstractList<MachineEffect> implements RandomAccess {
         @Override
         public MachineEffect get(int place) {
-            return frame.effect(Objects.checkIndex(place, size()));
+            return effect(place);
         }
 
         @Override

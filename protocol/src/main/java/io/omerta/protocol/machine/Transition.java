@@ -2,6 +2,7 @@ package io.omerta.protocol.machine;
 
 import io.omerta.protocol.language.model.TransitionModel;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Label;
 
 /** A compiled transition. */
 final class Transition {
@@ -37,7 +38,16 @@ final class Transition {
 
     /** Whether it can be taken at all: whether its quorum is reached or its timer has run out, if it needs that. */
     boolean isCandidate(Frame frame) {
-        return collect != null ? collect.isReached(frame) : timer == NO_TIMER || (frame.expired & 1L << timer) != 0;
+        return collect != null ? collect.isReached(frame) : timer == NO_TIMER || frame.hasExpired(timer);
+    }
+
+    /** Writes what jumps if it is no {@link #isCandidate candidate}. */
+    void writeUnlessCandidate(Code code, Label target) {
+        if (collect != null) {
+            code.constant(collect).frame().call(Collect.class, "isReached").jumpIf(false, target);
+        } else if (timer != NO_TIMER) {
+            code.frame().push(timer).call(Frame.class, "hasExpired").jumpIf(false, target);
+        }
     }
 
     /** What taking a transition does. */

@@ -113,4 +113,24 @@ class GeneratedCodeTest {
             assertThrows(IllegalStateException.class, () -> referee.judge(machine, from, GO, wrong, right));
         }
     }
+
+    @Test
+    void aQuantifierAsAConditionDecidesAsItsValueDoes() {
+        for (String quantifier : List.of("ALL", "ANY")) {
+            for (int sought = 1; sought <= 2; sought++) {
+                String test = quantifier + "(xs, x => x == " + sought + ")";
+                MachineSpec machine =
+                        machine("total = COUNT([0], a => " + test + ") + 2 * COUNT([0], a => not " + test + ")");
+                for (int elements = 0; elements <= 2; elements++) {
+                    boolean holds = elements == 0 ? quantifier.equals("ALL") : sought == 1;
+                    assertEquals(
+                            new Value.Int(holds ? 1 : 2),
+                            referee.step(new RunningMachine(machine), go(elements), surroundings)
+                                    .after()
+                                    .variable("total"),
+                            test + " of " + elements);
+                }
+            }
+        }
+    }
 }
