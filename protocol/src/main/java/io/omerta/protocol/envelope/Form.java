@@ -11,6 +11,7 @@ import io.omerta.protocol.wire.Value;
 /** What all envelopes of one type of message to one role have in common. */
 public final class Form {
     final String transaction;
+    final int hashOfTransaction;
     final MessageModel message;
     final String recipientRole;
 
@@ -32,6 +33,7 @@ public final class Form {
     /** @param recipientRole in which recipients are addressed */
     public Form(String transaction, MessageModel message, String recipientRole) {
         this.transaction = transaction;
+        this.hashOfTransaction = transaction.hashCode();
         this.message = message;
         this.sessionField = message.sessionField();
         this.isForEveryone = recipientRole.equals(MessageModel.EVERYONE);

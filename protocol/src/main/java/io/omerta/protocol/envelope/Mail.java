@@ -33,7 +33,11 @@ public sealed interface Mail permits Envelope, SealedMessage {
     }
 
     static int route(String transaction, Hash session) {
-        return session.hashCode() + transaction.hashCode();
+        return route(transaction.hashCode(), session);
+    }
+
+    static int route(int hashOfTransaction, Hash session) {
+        return session.hashCode() + hashOfTransaction;
     }
 
     /** What a parcel holds, or null if it is no envelope. */

@@ -13,10 +13,19 @@ public final class ReplayWindow {
     /** Pairs of sender and type that one window remembers. */
     public static final int ENTRIES_MAX = 1024;
 
-    private static final int MESSAGE_BITS = 21;
+    /** A narrow entry has a bit for each sequence number below this; above those stand the place of its sender, and its type. */
+    private static final int LOW = 21;
 
-    /** While its sequence numbers are below this, an entry has a bit for each; that bit itself says that they are not. */
-    private static final int LOW = Integer.SIZE - 1;
+    private static final int NARROW_SENDERS = 16;
+    private static final int NARROW_MESSAGES = 64;
+
+    // Words of a wide entry. Bit i of the last says whether highest - i was seen.
+    private static final int KEY = 0;
+    private static final int HIGHEST = 1;
+    private static final int SEEN = 2;
+    private static final int WIDE_WORDS = 3;
+
+    private static final int[] NO_ENTRIES = {};
 
     private static final long[] NO_WORDS = {};
     private static final PeerId[] NOBODY = {};
@@ -27,17 +36,16 @@ public final class ReplayWindow {
     private int senderCount;
 
     /**
-     * In the upper half the place of the sender and the type; in the lower the bits of {@link #LOW} numbers, or the complement of a
-     * place in {@link #wide}. Searched from the newest on: a machine mostly hears what it heard last.
+     * Each is narrow, or the complement of a place in {@link #wide}. Searched from the newest on: a machine mostly hears what it heard
+     * last.
      */
-    private long[] entries = NO_WORDS;
+    private int[] entries = NO_ENTRIES;
 
     private int count;
 
     /** At least the {@link #bitOf bits} of all entries: most messages are the first of their sender and type, and need no search. */
     private long present;
 
-    /** Pairs of the highest number, and bit i for whether {@code highest - i} was seen. */
     private long[] wide = NO_WORDS;
 
     private int wideWords;
@@ -50,8 +58,8 @@ public final class ReplayWindow {
     /** Forgets the message that was noted last, if it has made the window larger than a size. */
     public void shrinkTo(int size) {
         if (count > size) {
-            long entry = entries[--count];
-            wideWords -= (int) entry < 0 ? 2 : 0;
+            int entry = entries[--count];
+            wideWords -= entry < 0 ? WIDE_WORDS : 0;
             int from = senderOf(entry);
             boolean isOnlyOne = true;
             for (int i = 0; i < count; i++) {
@@ -61,8 +69,12 @@ public final class ReplayWindow {
         }
     }
 
-    private static int senderOf(long entry) {
-        return (int) (entry >>> (Integer.SIZE + MESSAGE_BITS));
+    private int senderOf(int entry) {
+        return (int) keyOf(entry);
+    }
+
+    private long keyOf(int entry) {
+        return entry < 0 ? wide[~entry + KEY] : key((entry >>> LOW) % NARROW_SENDERS, (entry >>> LOW) / NARROW_SENDERS);
     }
 
     /** Why a message cannot be added, or null if it can. */
@@ -87,40 +99,41 @@ public final class ReplayWindow {
         if (entry < 0) {
             return count == ENTRIES_MAX ? Refusal.TOO_MANY_SENDERS : null;
         }
-        int low = (int) entries[entry];
+        int low = entries[entry];
         if (low >= 0) {
             return sequence < LOW && (low >>> sequence & 1) != 0 ? Refusal.REPLAYED : null;
         }
-        long age = wide[~low] - sequence;
-        return age >= 0 && (age >= Long.SIZE || (wide[~low + 1] >>> age & 1) != 0) ? Refusal.REPLAYED : null;
+        long age = wide[~low + HIGHEST] - sequence;
+        return age >= 0 && (age >= Long.SIZE || (wide[~low + SEEN] >>> age & 1) != 0) ? Refusal.REPLAYED : null;
     }
 
     private void note(int entry, long sequence) {
-        int low = (int) entries[entry];
+        int low = entries[entry];
         if (low >= 0 && sequence < LOW) {
-            entries[entry] |= 1L << sequence;
+            entries[entry] |= 1 << sequence;
             return;
         }
-        int at = low < 0 ? ~low : widen(entry, low);
-        long ahead = sequence - wide[at];
+        int at = low < 0 ? ~low : widen(entry, keyOf(low), low);
+        long ahead = sequence - wide[at + HIGHEST];
         if (ahead <= 0) {
-            wide[at + 1] |= 1L << -ahead;
+            wide[at + SEEN] |= 1L << -ahead;
         } else {
-            wide[at + 1] = ahead >= Long.SIZE ? 1 : wide[at + 1] << ahead | 1;
-            wide[at] = sequence;
+            wide[at + SEEN] = ahead >= Long.SIZE ? 1 : wide[at + SEEN] << ahead | 1;
+            wide[at + HIGHEST] = sequence;
         }
     }
 
-    /** As if the highest number were {@link #LOW}, which the next one is at least. */
-    private int widen(int entry, int low) {
+    /** As if the highest number were the last that a narrow entry has a bit for: none is too old by that. */
+    private int widen(int entry, long key, int seen) {
         if (wideWords == wide.length) {
-            wide = Arrays.copyOf(wide, Math.max(4, 2 * wideWords));
+            wide = Arrays.copyOf(wide, Math.max(WIDE_WORDS, 2 * wideWords));
         }
         int at = wideWords;
-        wideWords += 2;
-        wide[at] = LOW;
-        wide[at + 1] = Integer.toUnsignedLong(Integer.reverse(low));
-        entries[entry] = entries[entry] - low | Integer.toUnsignedLong(~at);
+        wideWords += WIDE_WORDS;
+        wide[at + KEY] = key;
+        wide[at + HIGHEST] = LOW - 1;
+        wide[at + SEEN] = Integer.reverse(seen) >>> (Integer.SIZE - LOW);
+        entries[entry] = ~at;
         return at;
     }
 
@@ -134,7 +147,11 @@ public final class ReplayWindow {
         if (count == entries.length) {
             entries = Arrays.copyOf(entries, Math.max(16, 2 * count));
         }
-        entries[count] = (long) key(from, message) << Integer.SIZE;
+        if (from < NARROW_SENDERS && message < NARROW_MESSAGES) {
+            entries[count] = (message * NARROW_SENDERS + from) << LOW;
+        } else {
+            widen(count, key(from, message), 0);
+        }
         present |= bitOf(from, message);
         return count++;
     }
@@ -159,16 +176,16 @@ public final class ReplayWindow {
         if ((present & bitOf(from, message)) == 0) {
             return -1;
         }
-        int key = key(from, message);
+        long key = key(from, message);
         int place = count - 1;
-        while (place >= 0 && (int) (entries[place] >>> Integer.SIZE) != key) {
+        while (place >= 0 && keyOf(entries[place]) != key) {
             place--;
         }
         return place;
     }
 
-    private static int key(int from, int message) {
-        return from << MESSAGE_BITS | message;
+    private static long key(int from, int message) {
+        return (long) message << Integer.SIZE | from;
     }
 
     private static long bitOf(int from, int message) {

@@ -55,7 +55,7 @@ public final class SealedMessage implements Parcel, Mail {
         this.body = send.body();
         this.sequence = sequence;
         this.isOfItsSession = Admission.isOfSession(body, form.sessionField, session);
-        this.route = Mail.route(form.transaction, session);
+        this.route = Mail.route(form.hashOfTransaction, session);
         this.length = EnvelopeWriter.length(form.headerBytes(sequence), body.encodedBytes());
     }
 

@@ -31,13 +31,17 @@ public final class OwnChain {
     private final LastChecks lastChecks = new LastChecks();
     private Chain chain;
 
+    /** Height of the first block that is not among the beginnings: they are entered as far as a search needs. */
+    private long entered;
+
     /** @param chain of the signer */
     OwnChain(Chain chain, Signer signer, Hasher hasher) {
         this.chain = chain;
         this.signer = signer;
         this.hasher = hasher;
+        this.entered = chain.firstHeight();
         for (long height = chain.firstHeight(); height <= chain.height(); height++) {
-            index(Objects.requireNonNull(chain.linkAt(height)));
+            index(Objects.requireNonNull(chain.blockAt(height)));
         }
     }
 
@@ -58,12 +62,10 @@ public final class OwnChain {
 
     void append(Struct body, long nowMillis) {
         chain = chain.append(body, nowMillis, signer, hasher);
-        index(chain);
+        index(chain.head());
     }
 
-    private void index(Chain upTo) {
-        Block block = upTo.head();
-        beginnings.add(upTo.headHash().hashCode(), upTo);
+    private void index(Block block) {
         PeerHead.in(block).ifPresent(head -> heads.computeIfAbsent(head.head().owner(), peer -> new ArrayList<>())
                 .add(head));
         held.observe(block);
@@ -73,9 +75,19 @@ public final class OwnChain {
     /** The chain as it was when it ended in the block of a hash, or null if no such block is kept. */
     @Nullable
     Chain endingIn(Hash hash) {
+        if (chain.headHash().equals(hash)) {
+            return chain;
+        }
         for (int slot = beginnings.first(hash.hashCode()); slot != Slots.NONE; slot = beginnings.next(slot)) {
             if (beginnings.get(slot).headHash().equals(hash)) {
                 return beginnings.get(slot);
+            }
+        }
+        while (entered < chain.height()) {
+            Chain upTo = Objects.requireNonNull(chain.linkAt(entered++));
+            beginnings.add(upTo.headHash().hashCode(), upTo);
+            if (upTo.headHash().equals(hash)) {
+                return upTo;
             }
         }
         return null;

@@ -9,13 +9,19 @@ import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Text;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction that a node takes part in, with what guards each of its roles. */
 final class Program {
-    /** What runs in one role. */
-    record Part(Program program, String role, Text name, MachineSpec machine, Admission admission) {}
+    /**
+     * What runs in one role.
+     *
+     * @param sendable how many types of message it may send
+     */
+    record Part(Program program, String role, Text name, MachineSpec machine, Admission admission, int sendable) {}
 
     final String id;
     final Text name;
@@ -23,6 +29,9 @@ final class Program {
 
     /** In declared order of the roles. */
     final Part[] parts;
+
+    /** By the number of a message, its place among those that the same role sends. */
+    final int[] placeAtSender;
 
     /** From when on no machine of it begins. */
     long overFromMillis = Long.MAX_VALUE;
@@ -41,6 +50,11 @@ final class Program {
         this.hashOfId = id.hashCode();
         this.messages = transaction.model().messages();
         this.forms = new Form[messages.size()];
+        this.placeAtSender = new int[messages.size()];
+        Map<String, Integer> ofSender = new LinkedHashMap<>();
+        for (MessageModel message : messages) {
+            placeAtSender[message.number()] = ofSender.merge(message.sender(), 1, Integer::sum) - 1;
+        }
         this.parts = transaction.machines().stream()
                 .map(machine -> {
                     String role = machine.model().name().intern();
@@ -49,7 +63,8 @@ final class Program {
                             role,
                             new Text(role),
                             machine,
-                            new Admission(transaction, role, hasher, verifier, known));
+                            new Admission(transaction, role, hasher, verifier, known),
+                            ofSender.getOrDefault(role, 0));
                 })
                 .toArray(Part[]::new);
     }
@@ -63,10 +78,6 @@ final class Program {
             }
         }
         return null;
-    }
-
-    int messages() {
-        return forms.length;
     }
 
     /** How a message is addressed, by its number. */

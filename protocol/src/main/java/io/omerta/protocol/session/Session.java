@@ -26,11 +26,15 @@ final class Session extends RunningMachine {
     final Timers timers = new Timers();
     final ReplayWindow window = new ReplayWindow();
 
-    /** How many messages it has sent, by the number of their type. */
+    /** How many messages it has sent, by {@link Program#placeAtSender}. */
     private final int[] sent;
 
     final SessionKey key;
     final Hash id;
+
+    /** See {@link Mail#route}. */
+    final int route;
+
     final Program.Part part;
 
     final PeerId self;
@@ -99,13 +103,14 @@ final class Session extends RunningMachine {
         super(part.machine());
         this.key = key;
         this.id = key.session();
+        this.route = Mail.route(part.program().hashOfId, id);
         this.part = part;
         this.self = self;
         this.opener = opener;
         this.isOwn = opener.equals(self);
         this.observer = observer.stepsOf(key);
         this.isCompared = isCompared;
-        this.sent = new int[part.program().messages()];
+        this.sent = new int[part.sendable()];
     }
 
     /** Whether a message is of its session and transaction. */
@@ -143,7 +148,7 @@ final class Session extends RunningMachine {
 
     /** A number not used before for messages of a type. */
     long nextSequence(int message) {
-        return Integer.toUnsignedLong(sent[message]++);
+        return Integer.toUnsignedLong(sent[part.program().placeAtSender[message]]++);
     }
 
     /** @param library that of its node */

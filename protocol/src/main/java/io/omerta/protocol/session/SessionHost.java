@@ -457,17 +457,17 @@ public final class SessionHost implements Machine {
             }
             sessions.idle.add(session, idleBytes);
         }
-        List<MachineEffect> effects = step.effects();
-        for (int i = 0; step.mayAppendOrFault() && i < effects.size(); i++) {
-            if (effects.get(i) instanceof MachineEffect.Append append
+
+        for (int i = 0; step.mayAppendOrFault() && i < step.effectCount(); i++) {
+            if (step.effect(i) instanceof MachineEffect.Append append
                     && append.body().encodedBytes() > Block.BODY_BYTES_MAX) {
                 observer.refused(SessionRefusal.BLOCK_TOO_LARGE, append.block().name() + " of " + session.key);
                 step.takeBack();
                 return true;
             }
         }
-        for (int i = 0; i < effects.size(); i++) {
-            carryOut(turn, session, effects.get(i));
+        for (int i = 0; i < step.effectCount(); i++) {
+            carryOut(turn, session, step.effect(i));
         }
         session.observer.stepped(step);
         return true;

@@ -27,8 +27,11 @@ final class SessionTable {
     private final Slots<SessionKey> finished = new Slots<>();
     private final ArrayDeque<SessionKey> finishedInOrder = new ArrayDeque<>();
 
-    /** The node itself, which has no limit, is left out. */
-    private final Openers openers = new Openers();
+    /** Sessions by a few bits of who opened them: no peer has more. The node itself, which has no limit, is left out. */
+    private final int[] crowds = new int[32];
+
+    /** The same for each peer; null until that matters. */
+    private @Nullable Openers openers;
 
     final LockRoom lockRoom = new LockRoom();
     final IdleMessages idle;
@@ -65,7 +68,7 @@ final class SessionTable {
     }
 
     private static int hash(Program program, Hash id) {
-        return Mail.route(program.id, id);
+        return Mail.route(program.hashOfId, id);
     }
 
     /** The machine that a node has in the session and transaction of a message, or null if it has none or several. */
@@ -149,7 +152,31 @@ final class SessionTable {
 
     /** Whether one more session of another peer may begin, or wait to begin. */
     boolean hasRoomFor(PeerId opener) {
-        return openers.sessionsOf(opener) < limits.perPeerMax() && (!isFull() || yielding() != null);
+        return (crowds[crowdOf(opener)] < limits.perPeerMax() || sessionsOf(opener) < limits.perPeerMax())
+                && (!isFull() || yielding() != null);
+    }
+
+    private int crowdOf(PeerId opener) {
+        return (int) opener.firstWord() & (crowds.length - 1);
+    }
+
+    private int sessionsOf(PeerId opener) {
+        if (openers == null) {
+            openers = new Openers();
+            for (Session session : sessions.all()) {
+                if (!session.isInLockRoom && !session.isOwn) {
+                    openers.count(session.opener, 1);
+                }
+            }
+        }
+        return openers.sessionsOf(opener);
+    }
+
+    private void count(PeerId opener, int change) {
+        crowds[crowdOf(opener)] += change;
+        if (openers != null) {
+            openers.count(opener, change);
+        }
     }
 
     /**
@@ -162,7 +189,7 @@ final class SessionTable {
         if (limits.openingsGiveWay()) {
             for (Session session : sessions.all()) {
                 if (session.isFiledAsBegun && session.isOnlyOpened()) {
-                    int begun = openers.sessionsOf(session.opener);
+                    int begun = sessionsOf(session.opener);
                     if (first == null || begun > most || (begun == most && session.filedAs < first.filedAs)) {
                         first = session;
                         most = begun;
@@ -214,7 +241,7 @@ final class SessionTable {
     private void add(Session session) {
         session.filedAs = filed++;
         idle.count(session, 1);
-        int route = hash(session.part, session.id);
+        int route = session.route;
         session.table = this;
         session.isOnly = true;
         for (int slot = sessions.first(route); slot != Slots.NONE; slot = sessions.next(slot)) {
@@ -230,13 +257,13 @@ final class SessionTable {
         if (session.isInLockRoom) {
             lockRoom.add(session.opener);
         } else if (!session.isOwn) {
-            openers.count(session.opener, 1);
+            count(session.opener, 1);
         }
     }
 
     private void remove(Session session) {
         if (session.filedAs >= 0) {
-            int route = hash(session.part, session.id);
+            int route = session.route;
             session.table = null;
             recent.count(-1);
             recent.forget(mark, route, session);
@@ -248,7 +275,7 @@ final class SessionTable {
             if (session.isInLockRoom) {
                 lockRoom.remove(session.opener);
             } else if (!session.isOwn) {
-                openers.count(session.opener, -1);
+                count(session.opener, -1);
             }
             if (!session.isFiledAsBegun) {
                 pending.remove(session);

@@ -123,4 +123,19 @@ class ReplayWindowTest {
             assertEquals(without.size(), window.size());
         }
     }
+
+    @Test
+    void theFirstNumbersOfLateSendersAndHighTypesAreRememberedInAnyOrder() {
+        SplittableRandom random = new SplittableRandom(33);
+        int[] messages = {0, 1, 63, 64, 65, 128, 1 << 20};
+        TreeSet<String> seen = new TreeSet<>();
+        ReplayWindow window = new ReplayWindow();
+        for (int i = 0; i < 20_000; i++) {
+            int peer = random.nextInt(34);
+            int message = messages[random.nextInt(messages.length)];
+            int sequence = random.nextInt(2 + i / 500);
+            String name = peer + " " + message + " " + sequence;
+            assertEquals(seen.add(name) ? null : Refusal.REPLAYED, window.add(peer(peer), message, sequence), name);
+        }
+    }
 }

@@ -84,6 +84,20 @@ class SessionHostTest {
     }
 
     @Test
+    void eachPeerHasItsOwnLimitAmongManyOthersAndAgainWhenItsSessionsHaveEnded() {
+        for (int round = 1; round <= 2; round++) {
+            for (int stranger = 1; stranger < 200; stranger++) {
+                intent(harness.stranger(stranger), round);
+            }
+            for (int i = 0; i <= LIMITS.perPeerMax(); i++) {
+                intent(harness.stranger(0), 100 * round + i);
+            }
+            assertEquals(round, count(provider, SessionRefusal.TOO_MANY_SESSIONS));
+            harness.runSeconds(301);
+        }
+    }
+
+    @Test
     void sessionsThatHaveEndedMakeRoom() {
         for (int i = 0; i < LIMITS.perPeerMax(); i++) {
             intent(harness.stranger(0), i);
