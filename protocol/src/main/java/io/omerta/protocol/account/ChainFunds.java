@@ -93,10 +93,19 @@ public final class ChainFunds {
         Map<Hash, SessionCost> found = new TreeMap<>();
         costs.forEach((session, cost) -> found.put(session, new SessionCost(cost.micros(), cost.open() != null)));
         Map<Hash, SessionCost> bySession = Collections.unmodifiableMap(found);
-        if (more.stream().noneMatch(block -> block.type().equals(EXPIRY))) {
+        if (!hasExpiry(more)) {
             known.put(last.owner(), new Reading(blocks.size(), last.signature(), costs, bySession));
         }
         return Optional.of(bySession);
+    }
+
+    private static boolean hasExpiry(List<Block> blocks) {
+        for (int i = 0; i < blocks.size(); i++) {
+            if (blocks.get(i).type().equals(EXPIRY)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -206,7 +215,7 @@ public final class ChainFunds {
     static boolean isOf(SettlementRecord settled, EscrowReader.Lock lock) {
         return settled.lock().equals(lock.decision())
                 && settled.provider().equals(lock.provider())
-                && settled.cabal().equals(lock.cabal());
+                && settled.cabal().members().equals(lock.cabal().members());
     }
 
     /** Whether nobody can settle a lock any more. */

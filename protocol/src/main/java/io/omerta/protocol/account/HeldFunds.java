@@ -93,8 +93,7 @@ public final class HeldFunds {
         if (sessions == null) {
             return;
         }
-        sessions.computeIfPresent(
-                session, (id, held) -> held.chargedMicros() == 0 ? null : new Held(0, 0, 0, held.chargedMicros()));
+        sessions.computeIfPresent(session, (id, held) -> held.chargedMicros() == 0 ? null : held);
         if (sessions.isEmpty()) {
             byConsumer.remove(consumer);
         }

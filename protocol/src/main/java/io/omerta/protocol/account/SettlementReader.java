@@ -101,7 +101,7 @@ public final class SettlementReader {
         }
         List<Long> times = new ArrayList<>(signed.values());
         Collections.sort(times);
-        return signed(settlement, new TreeSet<>(signed.keySet()), times.get((times.size() - 1) / 2));
+        return record(settlement, cabal.get(), new TreeSet<>(signed.keySet()), times.get((times.size() - 1) / 2));
     }
 
     /**
@@ -111,22 +111,28 @@ public final class SettlementReader {
      * @param timeMillis when they signed
      */
     Optional<SettlementRecord> signed(Struct settlement, SortedSet<PeerId> signers, long timeMillis) {
+        return cabal(settlement).flatMap(cabal -> record(settlement, cabal, signers, timeMillis));
+    }
+
+    private static Optional<SettlementRecord> record(
+            Struct settlement, Cabal cabal, SortedSet<PeerId> signers, long timeMillis) {
         Settlement parts =
                 new Settlement(number(settlement, "payment"), number(settlement, "burn"), number(settlement, "refund"));
-        return cabal(settlement)
-                .filter(cabal -> parts.dividesExactly(number(settlement, "escrow")))
-                .map(cabal -> new SettlementRecord(
-                        (Hash) value(settlement, "session_id"),
-                        (Hash) value(settlement, "lock_hash"),
-                        (PeerId) value(settlement, "consumer"),
-                        (PeerId) value(settlement, "provider"),
-                        cabal,
-                        !member(settlement, "basis").equals("UNATTESTED"),
-                        value(settlement, "reason") instanceof Value.EnumMember reason ? reason.name() : null,
-                        number(settlement, "paid_seconds"),
-                        parts,
-                        Collections.unmodifiableSortedSet(signers),
-                        timeMillis));
+        if (!parts.dividesExactly(number(settlement, "escrow"))) {
+            return Optional.empty();
+        }
+        return Optional.of(new SettlementRecord(
+                (Hash) value(settlement, "session_id"),
+                (Hash) value(settlement, "lock_hash"),
+                (PeerId) value(settlement, "consumer"),
+                (PeerId) value(settlement, "provider"),
+                cabal,
+                !member(settlement, "basis").equals("UNATTESTED"),
+                value(settlement, "reason") instanceof Value.EnumMember reason ? reason.name() : null,
+                number(settlement, "paid_seconds"),
+                parts,
+                Collections.unmodifiableSortedSet(signers),
+                timeMillis));
     }
 
     private static Optional<Cabal> cabal(Struct settlement) {

@@ -5,10 +5,10 @@ import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.TreeSet;
 
 /**
  * Witnesses who decide together, and how many of them it takes.
@@ -36,7 +36,15 @@ public record Cabal(List<PeerId> members) {
 
     /** The cabal of these witnesses, in whichever order they are given. */
     public static Cabal of(Collection<PeerId> members) {
-        return new Cabal(List.copyOf(new TreeSet<>(members)));
+        PeerId[] sorted = members.toArray(new PeerId[0]);
+        Arrays.sort(sorted);
+        int distinct = 0;
+        for (PeerId member : sorted) {
+            if (distinct == 0 || !member.equals(sorted[distinct - 1])) {
+                sorted[distinct++] = member;
+            }
+        }
+        return new Cabal(List.of(Arrays.copyOf(sorted, distinct)));
     }
 
     /**

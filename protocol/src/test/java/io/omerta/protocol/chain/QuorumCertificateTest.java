@@ -70,6 +70,10 @@ class QuorumCertificateTest {
     @Test
     void cabalHasDistinctMembersInRisingOrder() {
         assertEquals(cabal, Cabal.of(cabal.members()));
+        List<PeerId> twice = new ArrayList<>(cabal.members());
+        Collections.reverse(twice);
+        twice.addAll(cabal.members());
+        assertEquals(cabal, Cabal.of(twice));
         List<PeerId> reversed = new ArrayList<>(cabal.members());
         Collections.reverse(reversed);
         assertThrows(IllegalArgumentException.class, () -> new Cabal(reversed));
