@@ -29,6 +29,9 @@ final class BucketWheel implements EventQueue {
 
     private static final int FULLEST_AT_ENTRIES = 1 << 21;
 
+    /** The buckets together aim at so many times the pending entries, so that most timeouts are spared the far heap. */
+    private static final long ROOM_PER_ENTRY = 16;
+
     private static final int MIN_BUCKETS = 1 << 10;
     private static final int MAX_BUCKETS = 1 << 18;
     private static final int MAX_SHIFT = 55;
@@ -236,7 +239,7 @@ final class BucketWheel implements EventQueue {
             wantedShift = Math.max(0, Math.min(MAX_SHIFT, shift + Math.getExponent(aim / entriesPerTick * SQRT_2)));
         }
         int wantedBuckets = buckets;
-        while (wantedBuckets < MAX_BUCKETS && wantedBuckets * aim < 4L * size()) {
+        while (wantedBuckets < MAX_BUCKETS && wantedBuckets * aim < ROOM_PER_ENTRY * size()) {
             wantedBuckets *= 2;
         }
         poured = 0;
