@@ -13,6 +13,25 @@ import java.util.Set;
 
 /** What happened how often, so that a run in which nothing happened does not pass for one in which nothing went wrong. */
 final class SessionMarks implements StepWatcher {
+    /** All states that {@link #stepped} asks for. */
+    private static final Interest COUNTED = Interest.arrivalsIn(
+            "LOCKED",
+            "SERVICE_PHASE",
+            "SERVING",
+            "RUNNING",
+            "RUNNING_OUT",
+            "SESSION_ENDED",
+            "ENDED",
+            "SETTLED",
+            "SETTLED_UNDER_PROTEST",
+            "PAID",
+            "CLOSED",
+            "RELEASED",
+            "UNRELEASED",
+            "FAILED",
+            "ABANDONED",
+            "UNWANTED");
+
     private final boolean runsMachines;
     private long begun;
     private long locked;
@@ -50,7 +69,7 @@ final class SessionMarks implements StepWatcher {
 
     @Override
     public Interest interest(String transaction, ActorModel role) {
-        return (role.name().equals("Witness") ? Interest.NONE : Interest.ARRIVALS).andSending(SessionStep.LOCK_RESULT);
+        return (role.name().equals("Witness") ? Interest.NONE : COUNTED).andSending(SessionStep.LOCK_RESULT);
     }
 
     @Override

@@ -253,7 +253,7 @@ final class SessionWatch implements NodeLifecycle {
                 role = role(key.transaction(), machine.actor());
             }
             long now = nowNanos.getAsLong();
-            role.counter.count(step.effects());
+            role.counter.count(step);
             if (!honest[node] && population.conduct(node) != null) {
                 faulty.count(node, key.session(), step.outcome());
             } else if (file(now, step, honest[node] ? role.audience : role.uncheckedAudience)) {

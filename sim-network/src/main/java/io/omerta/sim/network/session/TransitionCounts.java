@@ -5,6 +5,7 @@ import io.omerta.protocol.language.model.EventModel;
 import io.omerta.protocol.language.model.TransitionModel;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.sim.study.Coverage;
 import java.util.ArrayList;
@@ -37,11 +38,15 @@ public final class TransitionCounts {
             taken = new long[2 * actor.transitions().size()];
         }
 
-        void count(List<MachineEffect> effects) {
-            for (int i = 0; i < effects.size(); i++) {
-                if (effects.get(i) instanceof MachineEffect.Moved moved) {
-                    taken[2 * moved.transition().index() + (moved.otherwise() ? 1 : 0)]++;
-                }
+        void count(Step step) {
+            for (int i = 0; i < step.effectCount(); i++) {
+                count(step.effect(i));
+            }
+        }
+
+        private void count(MachineEffect effect) {
+            if (effect instanceof MachineEffect.Moved moved) {
+                taken[2 * moved.transition().index() + (moved.otherwise() ? 1 : 0)]++;
             }
         }
     }
@@ -58,7 +63,7 @@ public final class TransitionCounts {
     }
 
     public void count(Outcome outcome) {
-        of(outcome.next().actor()).count(outcome.effects());
+        outcome.effects().forEach(of(outcome.next().actor())::count);
     }
 
     public Coverage coverage() {

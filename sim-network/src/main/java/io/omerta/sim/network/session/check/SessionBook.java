@@ -20,7 +20,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The machines of honest nodes as they are now. A session of which all machines have ended is forgotten. */
 public final class SessionBook {
-    private record Name(String transaction, Hash session) {}
+    /** A key with its methods written out: those that Java gives a record are slow until its second compiler has them. */
+    private record Name(String transaction, Hash session) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Name that && session.equals(that.session) && transaction.equals(that.transaction);
+        }
+
+        @Override
+        public int hashCode() {
+            return session.hashCode() + transaction.hashCode();
+        }
+    }
 
     /** A machine; it is in the book once it has left its initial state. Who keeps more of each may extend it. */
     public class Entry {

@@ -137,13 +137,12 @@ public final class StepAudience {
     @SuppressWarnings("ReferenceEquality") // names of messages are interned
     private long ofEffects(Step step) {
         long bits = 0;
-        List<MachineEffect> effects = step.effects();
-        for (int i = 0; i < effects.size(); i++) {
-            if (effects.get(i) instanceof MachineEffect.Send send) {
+        for (int i = 0; i < step.effectCount(); i++) {
+            if (step.effect(i) instanceof MachineEffect.Send send) {
                 for (int message = 0; message < messages.length; message++) {
                     bits |= messages[message] == send.message().name() ? onMessage[message] : 0;
                 }
-            } else if (effects.get(i) instanceof MachineEffect.Faulted) {
+            } else if (step.effect(i) instanceof MachineEffect.Faulted) {
                 bits |= onFault;
             }
         }
@@ -152,9 +151,8 @@ public final class StepAudience {
 
     /** A bit for each watcher that wants to see faults, if a step had one. */
     long ofFault(Step step) {
-        List<MachineEffect> effects = step.effects();
-        for (int i = 0; i < effects.size(); i++) {
-            if (effects.get(i) instanceof MachineEffect.Faulted) {
+        for (int i = 0; i < step.effectCount(); i++) {
+            if (step.effect(i) instanceof MachineEffect.Faulted) {
                 return onFault;
             }
         }

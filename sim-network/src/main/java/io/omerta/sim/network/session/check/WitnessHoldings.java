@@ -17,7 +17,18 @@ import org.jspecify.annotations.Nullable;
  * own, apart from the nodes'. Several checks may share it: each shows it every block, and it takes each once.
  */
 public final class WitnessHoldings {
-    private record Name(int node, PeerId consumer) {}
+    /** A key with its methods written out: those that Java gives a record are slow until its second compiler has them. */
+    private record Name(int node, PeerId consumer) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Name that && node == that.node && consumer.equals(that.consumer);
+        }
+
+        @Override
+        public int hashCode() {
+            return node + consumer.hashCode();
+        }
+    }
 
     /**
      * Funds held or charged.
