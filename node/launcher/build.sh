@@ -4,36 +4,8 @@
 stamp=$state/built
 log=$state/build.log
 
-# Waits for a build that another start of this launcher is doing. The system drops a flock with its holder; where
-# there is no flock(1), a directory stands for the lock.
-lock() {
-    mkdir -p "$state"
-    if command -v flock >/dev/null 2>&1; then
-        exec 9>"$state/lock"
-        flock -n 9 || {
-            echo "waiting for another build of omerta..." >&2
-            flock 9
-        }
-        return
-    fi
-    waited_s=0
-    until mkdir "$state/lock.d" 2>/dev/null; do
-        sleep 1
-        waited_s=$((waited_s + 1))
-        [ $waited_s -lt 900 ] || fail "another build holds $state/lock.d; if there is none, remove it and try again"
-    done
-    trap 'rmdir "$state/lock.d"' EXIT
-    trap 'exit 130' INT TERM HUP
-}
-
-unlock() {
-    exec 9>&-
-    [ ! -d "$state/lock.d" ] || rmdir "$state/lock.d"
-    trap - EXIT INT TERM HUP
-}
-
 find_sources() {
-    (cd "$home" && find pom.xml .mvn ./*/pom.xml ./*/src/main "$@" 2>/dev/null) || true
+    (cd "$home" && find pom.xml .mvn ./*/pom.xml ./*/*/pom.xml ./*/src/main ./*/*/src/main "$@" 2>/dev/null) || true
 }
 
 checksum() {
@@ -54,16 +26,18 @@ build() {
     # Maven takes a source that is older than its class for compiled, even if it was put back since.
     for before in "$stamp" "$state/starting"; do
         [ -f "$before" ] || continue
-        find_sources -path './*/src/main/*' -cnewer "$before" | cut -d / -f 2 | uniq | while read -r module; do
+        find_sources -path './*/src/main/*' -cnewer "$before" | sed 's,/src/main/.*,,' | uniq | while read -r module; do
             rm -rf "$home/$module/target/classes"
         done
     done
     : >"$state/starting"
     checksum >"$state/checksum"
     # New files instead of overwritten ones: a program that is running keeps the ones it has open.
-    rm -f "$stamp" "$state"/*.jsa "$home"/*/target/*.jar "$home"/node/target/lib/*-SNAPSHOT.jar
+    rm -f "$stamp" "$state"/*.jsa "$home"/*/target/*.jar "$home"/*/*/target/*.jar "$home"/node/target/lib/*-SNAPSHOT.jar
     # Tests are left out. Without its lists of their sources, Maven's next run compiles them anew for what has changed here.
-    rm -f "$home"/*/target/maven-status/maven-compiler-plugin/testCompile/*/inputFiles.lst
+    for target in "$home"/*/target "$home"/*/*/target; do
+        rm -f "$target"/maven-status/maven-compiler-plugin/testCompile/*/inputFiles.lst
+    done
     if ! (cd "$home" && ./mvnw -q -B -Dquick -Dmaven.test.skip package) >"$log" 2>&1 9>&-; then
         tail -n 40 "$log" >&2
         fail "the build failed; the whole log is $log"

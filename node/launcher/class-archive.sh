@@ -3,6 +3,8 @@
 
 sample=$home/scenarios/version-1/happy-path.yaml # its classes are archived
 archive=$state/classes-$(echo "$home $java_home" | cat - "$java_home/release" | cksum | tr -cd 0-9).jsa
+# shellcheck disable=SC3067
+[ -O "$state" ] || archive= # an archive holds code, so another user's is not loaded
 
 # Java reads and checks six thousand classes for a run and its report, which is a quarter of a short one. It can map them from an
 # archive instead, which fits one build, in one folder, with one Java.

@@ -8,7 +8,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
-import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +19,6 @@ import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +45,6 @@ class LauncherTest {
             """;
 
     private static final String SAMPLE = "scenarios/version-1/happy-path.yaml";
-    private static final String INLINED = "scenarios/inlined-methods.txt";
     private static final String PREPARING = "preparing omerta";
 
     @TempDir
@@ -118,41 +114,41 @@ class LauncherTest {
 
     @ParameterizedTest
     @CsvSource({
-        "20 min, '', true",
-        "20 min, --replications=500, false",
-        "20 min, --set=network.nodes=5000, false",
-        "30 d, '', false",
-        "20min, '', false"
+        "run, simulation",
+        "redteam, simulation",
+        "node replay, simulation",
+        "node start, node",
+        "node status, short",
+        "list, short"
     })
-    void onlyARunThatLooksShortDoesWithoutTheSecondCompiler(String duration, String option, boolean isShort)
-            throws Exception {
-        Files.writeString(
-                home.resolve("scenario.yaml"),
-                "replications: 3\r\nduration: " + duration
-                        + "\r\nnetwork: {nodes: 20}\r\nworkload: {type: sessions, sessions: 40}\r\n");
+    void theCommandChoosesTheArgumentFile(String command, String profile) throws Exception {
+        String given = inShell("./omerta " + command + " scenario.yaml").out();
 
-        Ended ended = await(start(home.resolve("omerta"), "run", "scenario.yaml", option));
-
-        assertTrue(ended.out().contains("-XX:MaxInlineLevel"), ended.out() + ended.err());
-        assertEquals(isShort, ended.out().contains("-XX:TieredStopAtLevel=1"), ended.out());
+        List<String> options = Files.readAllLines(home.resolve("node/launcher/" + profile + ".args")).stream()
+                .filter(line -> line.startsWith("-"))
+                .toList();
+        assertFalse(options.isEmpty());
+        assertTrue(given.contains(String.join(", ", options)), given);
     }
 
     @Test
-    void anAgentWithManyTurnsMakesARunLong() throws Exception {
-        Files.writeString(
-                home.resolve("scenario.yaml"),
-                """
-                replications: 3
-                duration: 1 min
-                network: {nodes: 20}
-                workload: {type: sessions, sessions: 6}
-                agents: {members: [{turns: {count: 400}}]}
-                """);
+    void anArgumentWithAnAtSignIsNotReadByTheJvm() throws Exception {
+        assertEquals(home + " [@pom.xml]", inShell("./omerta @pom.xml").out().strip());
+    }
 
-        Ended ended = await(start(home.resolve("omerta"), "run", "scenario.yaml"));
+    @Test
+    void aChangeInANestedModuleRebuildsOnlyItsClasses() throws Exception {
+        Path sources = Files.createDirectories(home.resolve("node/mesh/src/main"));
+        await(start(home.resolve("omerta")));
+        Path nested = Files.createDirectories(home.resolve("node/mesh/target/classes"));
+        Path outer = Files.createDirectories(home.resolve("node/target/classes"));
 
-        assertTrue(ended.out().contains("-XX:MaxInlineLevel"), ended.out() + ended.err());
-        assertFalse(ended.out().contains("-XX:TieredStopAtLevel=1"), ended.out());
+        Files.writeString(sources.resolve("A.java"), "");
+        await(start(home.resolve("omerta")));
+
+        assertEquals(2, builds().size());
+        assertTrue(Files.notExists(nested));
+        assertTrue(Files.exists(outer));
     }
 
     @Test
@@ -378,20 +374,6 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"simulated, --json, true", "ed25519, --json, false", "simulated, --set=workload.signer=ed25519, false"})
-    void loopsOfSessionsAreLeftPlainUnlessSignaturesAreReal(String signer, String argument, boolean plain)
-            throws Exception {
-        Files.writeString(home.resolve("scenario.yaml"), "workload: {type: sessions, signer: " + signer + "}");
-
-        Ended ended = await(new ProcessBuilder(home.resolve("omerta").toString(), "run", "scenario.yaml", argument)
-                .directory(home.toFile())
-                .start());
-
-        assertTrue(ended.out().contains("-XX:FreqInlineSize=60"), ended.out());
-        assertEquals(plain, ended.out().contains("-XX:LoopUnrollLimit=0"), ended.out());
-    }
-
-    @ParameterizedTest
     @CsvSource({"-Xmx16m", "-Xmx16m -XX:+UseSerialGC", "-Xmx16m -XX:+UseG1GC"})
     void theSettingsForSessionsLetJavaStartWithASmallHeap(String options) throws Exception {
         Files.writeString(home.resolve("scenario.yaml"), "workload: {type: sessions}");
@@ -402,7 +384,7 @@ class LauncherTest {
         Ended ended = await(builder.start());
 
         assertEquals(2, ended.code(), ended.err());
-        assertTrue(ended.out().contains("-XX:MinSurvivorRatio"), ended.out());
+        assertTrue(ended.out().contains("-XX:MaxInlineLevel"), ended.out());
     }
 
     @ParameterizedTest
@@ -477,35 +459,6 @@ class LauncherTest {
 
         assertEquals(2, ended.code(), ended.err());
         assertFalse(ended.err().contains(PREPARING), ended.err());
-    }
-
-    @Test
-    void javaTakesTheMethodsToInlineWithoutAWord() throws Exception {
-        Files.createDirectories(home.resolve(INLINED).getParent());
-        Files.copy(projectFolder().resolve(INLINED), home.resolve(INLINED));
-        Files.writeString(home.resolve("scenario.yaml"), "workload: {type: sessions}");
-
-        String out =
-                await(start(home.resolve("omerta"), "run", "scenario.yaml")).out();
-
-        assertTrue(out.contains("-XX:CompileCommandFile=" + home.resolve(INLINED)), out);
-        assertEquals(2, out.lines().count(), out);
-    }
-
-    /** Java says nothing of a name that it does not find. */
-    @Test
-    void theMethodsToInlineExist() throws Exception {
-        List<MatchResult> methods = Pattern.compile("(?m)^(?:dont)?inline (.+)::(.+)$")
-                .matcher(Files.readString(projectFolder().resolve(INLINED)))
-                .results()
-                .toList();
-
-        assertFalse(methods.isEmpty());
-        for (MatchResult method : methods) {
-            Stream<String> names = Stream.of(Class.forName(method.group(1)).getDeclaredMethods())
-                    .map(Method::getName);
-            assertTrue(method.group(2).equals("<init>") || names.anyMatch(method.group(2)::equals), method.group());
-        }
     }
 
     /** The stand-in fails at one that is not empty. */
