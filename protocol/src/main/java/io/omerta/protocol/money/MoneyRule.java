@@ -5,46 +5,61 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.apiguardian.api.API;
 
-/**
- * The rules that protect money, one for each attack that works without it. A node has them all; experiments take one away to
- * see that the attack is then found.
- */
+/** The defences of the ledger. A node has all of them; an experiment removes one to show that an attack then succeeds. */
 @API(status = API.Status.STABLE)
 public enum MoneyRule {
-    /** Something counts after an hour without a contradiction; else after 20 minutes. */
+    /** A statement is confirmed after an hour without a conflict; otherwise after 20 minutes. */
     HOUR,
-    /** The hour is one that the peer was awake all through; else any. */
+    /** The node must be online for the whole hour. */
     AWAKE,
-    /** Closings contradict each other and receipts above them. */
+    /** A closing conflicts with other closings and with higher receipts. */
     CLOSINGS,
-    /** A closing counts for the provider only if its hour was over in time, as a receipt does. */
+    /** A closing pays only if its hour ends before the deadline, as a receipt does. */
     DEADLINE,
-    /** What was claimed too late stays held up. */
+    /** Money that was claimed too late is not returned to the consumer. */
     LATE,
     /** An account spends no more than it has. */
     COVER,
-    /** A lock counts as heard from its start on. */
+    /** The hour of a lock does not begin before its start. */
     START,
-    /** A lock counts as heard from when its last signature was. */
+    /** The hour of a lock does not begin before its last signature arrives. */
     WHOLE,
-    /** Who serves without risk waits until the lock is firm. */
+    /** A provider relies on a lock only once it is firm. */
     RELY,
-    /** Who has slept asks others. */
+    /** A node that was offline asks its jury. */
     VOUCH,
-    /** Others are heard as far as they are believed. */
+    /** Answers are weighted by trust. */
     WEIGHT,
-    /** What is at risk with somebody is not risked again. */
+    /** Trust that is at risk is not risked again. */
     BOOK,
-    /** Witnesses speak for a lock only while they are in office for two hours more. */
+    /** Witnesses vouch for a lock only if their term lasts two more hours. */
     OFFICE,
-    /** Witnesses speak only if a firm lock has appointed them. */
+    /** Witnesses vouch only if a firm lock has appointed them. */
     APPOINTED,
-    /** Witnesses speak only if the money is firm. */
+    /** Witnesses vouch only if the money is firm. */
     BACKED,
-    /** Four of five witnesses sign; else three. */
+    /** Four of five witnesses sign; otherwise three. */
     FOUR_WITNESSES,
-    /** What is risked with strangers has a limit. */
-    ALLOWANCE;
+    /** The risk taken on strangers has a limit. */
+    ALLOWANCE,
+    /** A conflict within its hour keeps a lock from being confirmed. */
+    CONFLICT,
+    /** A statement is firm after two hours; otherwise after one. */
+    FIRM,
+    /** The remainder of a lock that is never closed is free after its deadline. */
+    RELEASE,
+    /** A provider that cannot rely on a lock puts each further hour at risk. */
+    RECHECK,
+    /** A witness signs only one successor of a lock. */
+    SIGN_ONCE,
+    /** Witnesses vouch for the trust in the three least trusted of them; otherwise in all. */
+    LEAST_TRUSTED,
+    /** Only a node's own trades add trust; otherwise every claim that it receives. */
+    OWN_TRADES,
+    /** Witnesses are chosen among peers that answer; otherwise among all neighbours. */
+    PRESENCE,
+    /** Only trusted neighbours' clocks are compared with the node's own. */
+    TRUSTED_CLOCKS;
 
     /** All of them. */
     public static final Set<MoneyRule> ALL = Collections.unmodifiableSet(EnumSet.allOf(MoneyRule.class));
