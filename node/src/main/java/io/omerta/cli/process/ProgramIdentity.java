@@ -1,19 +1,10 @@
 package io.omerta.cli.process;
 
-import io.omerta.protocol.host.Machine;
-import io.omerta.reports.RunReport;
-import io.omerta.scenarios.model.Scenario;
-import io.omerta.sim.agents.policy.RecordedDecision;
-import io.omerta.sim.economics.study.EconomicStudy;
-import io.omerta.sim.kernel.EventKernel;
-import io.omerta.sim.network.workload.WorkloadSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
@@ -25,17 +16,6 @@ import java.util.zip.CRC32;
  * built to.
  */
 public final class ProgramIdentity {
-    /** One class of each module. */
-    private static final List<Class<?>> MODULES = List.of(
-            Machine.class,
-            EventKernel.class,
-            WorkloadSpec.class,
-            RecordedDecision.class,
-            EconomicStudy.class,
-            RunReport.class,
-            Scenario.class,
-            ProgramIdentity.class);
-
     private ProgramIdentity() {}
 
     public static String of(BuildInfo build) {
@@ -45,17 +25,8 @@ public final class ProgramIdentity {
     }
 
     private static long compiled() {
-        List<Path> places = new ArrayList<>();
-        for (Class<?> each : MODULES) {
-            try {
-                places.add(Path.of(
-                        each.getProtectionDomain().getCodeSource().getLocation().toURI()));
-            } catch (URISyntaxException e) {
-                throw new IllegalStateException("a class was loaded from no address", e);
-            }
-        }
         try {
-            return checksum(places);
+            return checksum(ProgramModules.locations());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

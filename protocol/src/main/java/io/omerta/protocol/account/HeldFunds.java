@@ -19,6 +19,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public final class HeldFunds {
+    private static final String LOCK = "BALANCE_LOCK";
+    private static final String TOPUP = "BALANCE_TOPUP";
     private static final String RESERVATION = "WITNESS_RESERVATION";
     private static final String OWN_RESERVATION = "CONSUMER_RESERVATION";
     private static final String COMMITMENT = "WITNESS_COMMITMENT";
@@ -46,7 +48,7 @@ public final class HeldFunds {
         if (!(body.get("session_id") instanceof Hash session)) {
             return;
         }
-        if (block.type().equals(EscrowReader.LOCK) || block.type().equals(EscrowReader.TOPUP)) {
+        if (block.type().equals(LOCK) || block.type().equals(TOPUP)) {
             release(block.owner(), session);
             return;
         }

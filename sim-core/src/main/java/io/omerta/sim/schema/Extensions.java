@@ -102,7 +102,7 @@ public final class Extensions {
         }
     }
 
-    /** Those from where the place of the language itself is from come first. */
+    /** Those in the extension point's own jar come first, then those of its sibling packages, whatever the class path's order. */
     private <E> List<E> instances(Class<E> point) {
         List<E> instances = new ArrayList<>();
         try {
@@ -112,8 +112,11 @@ public final class Extensions {
             throw new Unusable("an extension cannot be loaded: " + e.getMessage() + " (" + cause + ")", e);
         }
         String home = origin(point);
-        instances.sort(
-                Comparator.comparing(instance -> !origin(instance.getClass()).equals(home)));
+        String siblings = point.getPackageName().replaceFirst("[^.]*$", "");
+        instances.sort(Comparator.comparing(
+                Object::getClass,
+                Comparator.comparingInt((Class<?> type) ->
+                        origin(type).equals(home) ? 0 : type.getName().startsWith(siblings) ? 1 : 2)));
         return instances;
     }
 
