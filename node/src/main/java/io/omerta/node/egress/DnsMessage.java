@@ -1,117 +1,119 @@
 package io.omerta.node.egress;
 
-import java.nio.BufferUnderflowException;
+import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Header;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /**
- * A question for one name (RFC 1035), and what is answered.
+ * A DNS query for one name (RFC 1035), and the responses to it.
  *
- * @param id chosen by who asks
- * @param name in lower case, without a dot at the end
- * @param section as it stands in the message, to be repeated in the answer
+ * @param question in the client's letter case, which the response repeats
  */
-record DnsMessage(int id, String name, int type, ByteBuffer section) {
-    static final int ADDRESS = 1;
-    static final int OK = 0;
-    static final int FAILED = 2;
-    static final int NO_SUCH_NAME = 3;
-    static final int REFUSED = 5;
+record DnsMessage(int id, Record question) {
+    static final int ADDRESS = Type.A;
+    static final int OK = Rcode.NOERROR;
+    static final int FAILED = Rcode.SERVFAIL;
+    static final int NO_SUCH_NAME = Rcode.NXDOMAIN;
+    static final int REFUSED = Rcode.REFUSED;
 
-    private static final int HEADER_BYTES = 12;
-    private static final int INTERNET = 1;
-    private static final int CUT_OFF = 0x0200;
-    /** What every program takes. */
+    /** The size that every client accepts. */
     private static final int DATAGRAM_BYTES_MAX = 512;
 
-    private static final int LABEL_MAX = 63;
-    private static final int NAME_MAX = 253;
     private static final int ANSWERS_MAX = 16;
     private static final int TTL_SECONDS = 60;
 
-    /** With a dot or a zero in a label, a name that is allowed could be looked up as another one. */
-    private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9_-]+");
+    /** No escapes: with a dot or a zero in a label, an allowed name could be resolved as another one. */
+    private static final Pattern NAME = Pattern.compile("[a-z0-9_.-]*");
 
-    /** Who can guess the number of a question can answer it. */
-    private static final SecureRandom RANDOM = new SecureRandom();
-
-    /** Reads a question, or gives null if it is none. */
+    /** Parses a query, or returns null if it is not a standard query for one plain name. */
     static @Nullable DnsMessage read(ByteBuffer message) {
+        byte[] bytes = new byte[message.remaining()];
+        message.duplicate().get(bytes);
+        DnsMessage query = readStart(bytes, false);
+        return query != null && NAME.matcher(query.name()).matches() ? query : null;
+    }
+
+    /** Parses only the header and the question, so a VM's bytes never reach the parsers of record data. */
+    private static @Nullable DnsMessage readStart(byte[] message, boolean response) {
         try {
-            ByteBuffer rest = message.slice();
-            int id = Short.toUnsignedInt(rest.getShort());
-            int flags = rest.getShort();
-            int questions = rest.getShort();
-            if ((flags & 0xf800) != 0 || questions != 1) {
+            Header header = new Header(message);
+            if (header.getFlag(Flags.QR) != response
+                    || header.getOpcode() != Opcode.QUERY
+                    || header.getCount(Section.QUESTION) != 1) {
                 return null;
             }
-            rest.position(HEADER_BYTES);
-            StringBuilder name = new StringBuilder();
-            for (int length = rest.get(); length != 0; length = rest.get()) {
-                if (length < 0 || length > LABEL_MAX || name.length() + length > NAME_MAX) {
-                    return null;
-                }
-                byte[] label = new byte[length];
-                rest.get(label);
-                String text = new String(label, StandardCharsets.US_ASCII);
-                if (!LABEL.matcher(text).matches()) {
-                    return null;
-                }
-                name.append(name.isEmpty() ? "" : ".").append(text);
-            }
-            int type = rest.getShort();
-            if (rest.getShort() != INTERNET) {
-                return null;
-            }
-            return new DnsMessage(
-                    id,
-                    name.toString().toLowerCase(Locale.ROOT),
-                    type,
-                    rest.slice(HEADER_BYTES, rest.position() - HEADER_BYTES));
-        } catch (BufferUnderflowException | IllegalArgumentException short_) {
+            byte[] rest = Arrays.copyOfRange(message, Header.LENGTH, message.length);
+            Record question = Record.fromWire(rest, Section.QUESTION);
+            byte[] uncompressed = question.toWire(Section.QUESTION);
+            return question.getDClass() == DClass.IN
+                            && Arrays.equals(uncompressed, Arrays.copyOf(rest, uncompressed.length))
+                    ? new DnsMessage(header.getID(), question)
+                    : null;
+        } catch (IOException | IllegalArgumentException malformed) {
             return null;
         }
     }
 
-    /** The answer. */
+    /** In lower case, without the final dot. */
+    String name() {
+        return question.getName().equals(Name.root)
+                ? ""
+                : question.getName().canonicalize().toString(true);
+    }
+
+    int type() {
+        return question.getType();
+    }
+
     ByteBuffer answer(int code, List<Integer> addresses) {
-        int count = Math.min(ANSWERS_MAX, addresses.size());
-        ByteBuffer answer = ByteBuffer.allocate(HEADER_BYTES + section.remaining() + 16 * count)
-                .putShort((short) id)
-                .putShort((short) (0x8180 | code))
-                .putShort((short) 1)
-                .putShort((short) count)
-                .putInt(0)
-                .put(section.duplicate());
-        for (int address : addresses.subList(0, count)) {
-            answer.putShort((short) (0xc000 | HEADER_BYTES))
-                    .putShort((short) ADDRESS)
-                    .putShort((short) INTERNET)
-                    .putInt(TTL_SECONDS)
-                    .putShort((short) Integer.BYTES)
-                    .putInt(address);
-        }
-        return answer.flip();
+        Message response = response(code);
+        addresses.stream()
+                .limit(ANSWERS_MAX)
+                .map(address -> new ARecord(question.getName(), DClass.IN, TTL_SECONDS, Addressing.address(address)))
+                .forEach(record -> response.addRecord(record, Section.ANSWER));
+        return ByteBuffer.wrap(response.toWire());
     }
 
-    /** The answer that a server gave to the same question, which was put in other letters and under another number. */
+    private Message response(int code) {
+        Message response = new Message(id);
+        response.getHeader().setFlag(Flags.QR);
+        response.getHeader().setFlag(Flags.RD);
+        response.getHeader().setFlag(Flags.RA);
+        response.getHeader().setRcode(code);
+        response.addRecord(question, Section.QUESTION);
+        return response;
+    }
+
+    /** An upstream response with this query's id and letter case. Its records pass through unparsed. */
     ByteBuffer answerAs(byte[] other) {
-        return ByteBuffer.wrap(other).putShort(0, (short) id).put(HEADER_BYTES, section, 0, section.remaining());
+        return ByteBuffer.wrap(other).putShort(0, (short) id).put(Header.LENGTH, question.toWire(Section.QUESTION));
     }
 
-    /** An answer as it may go into a datagram: one that is too long says so instead, and is asked for through a connection. */
+    /** The response if it fits a datagram, or else a truncated one, which makes the client retry over TCP. */
     ByteBuffer forDatagram(ByteBuffer answer) {
-        return answer.remaining() <= DATAGRAM_BYTES_MAX ? answer : answer(CUT_OFF | OK, List.of());
+        if (answer.remaining() <= DATAGRAM_BYTES_MAX) {
+            return answer;
+        }
+        Message truncated = response(OK);
+        truncated.getHeader().setFlag(Flags.TC);
+        return ByteBuffer.wrap(truncated.toWire());
     }
 
-    /** A message as it goes through a connection. */
+    /** A message framed for TCP. */
     static ByteBuffer withLength(ByteBuffer message) {
         return ByteBuffer.allocate(Short.BYTES + message.remaining())
                 .putShort((short) message.remaining())
@@ -119,77 +121,45 @@ record DnsMessage(int id, String name, int type, ByteBuffer section) {
                 .flip();
     }
 
-    /** Whether an answer says that it was too long for a datagram. */
-    static boolean isCutOff(byte[] answer) {
-        return (ByteBuffer.wrap(answer).getShort(2) & CUT_OFF) != 0;
+    static boolean isCutOff(byte[] answer) throws IOException {
+        return new Header(answer).getFlag(Flags.TC);
     }
 
-    /** A question for the records of a name. */
+    /** A query with an unpredictable id. */
     static byte[] question(String name, int type) {
-        ByteBuffer question = ByteBuffer.allocate(HEADER_BYTES + name.length() + 6)
-                .putShort((short) RANDOM.nextInt())
-                .putShort((short) 0x0100)
-                .putShort((short) 1)
-                .position(HEADER_BYTES);
-        for (String label : name.split("\\.", -1)) {
-            question.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
-        }
-        question.put((byte) 0).putShort((short) type).putShort((short) INTERNET);
-        return question.array();
+        return Message.newQuery(Record.newRecord(Name.fromConstantString(name + "."), type, DClass.IN))
+                .toWire();
     }
 
-    /** Whether a message answers a question: it has its number and repeats it (RFC 5452, 9.1). */
+    /** Whether a message repeats the id and the question of a query (RFC 5452, 9.1). */
     static boolean answers(byte[] question, byte[] message) {
-        return message.length >= question.length
-                && Arrays.equals(question, 0, 2, message, 0, 2)
-                && (message[2] & 0x80) != 0
-                && Arrays.equals(question, HEADER_BYTES, question.length, message, HEADER_BYTES, question.length);
+        DnsMessage response = readStart(message, true);
+        return response != null && response.equals(readStart(question, false));
     }
 
-    static int code(byte[] answer) {
-        return answer[3] & 15;
+    static int code(byte[] answer) throws IOException {
+        return new Header(answer).getRcode();
     }
 
-    /** Whether an answer says that its server cannot tell, which is not that there is no such name. */
-    static boolean isFailure(byte[] answer) {
+    /** Whether the server failed, which does not mean that the name does not exist. */
+    static boolean isFailure(byte[] answer) throws IOException {
         int code = code(answer);
         return code != OK && code != NO_SUCH_NAME;
     }
 
-    /** The addresses in the answer to a question; what cannot be read has none. */
+    /** The IPv4 addresses in the response to a query; none if it is malformed or answers another query. */
     static List<Integer> addresses(byte[] question, byte[] answer) {
-        List<Integer> addresses = new ArrayList<>();
-        try {
-            ByteBuffer rest = ByteBuffer.wrap(answer);
-            if (!answers(question, answer)) {
-                return addresses;
-            }
-            int answers = Short.toUnsignedInt(rest.getShort(6));
-            rest.position(question.length);
-            for (int i = 0; i < answers; i++) {
-                skipName(rest);
-                int type = rest.getShort();
-                rest.position(rest.position() + 6);
-                int length = Short.toUnsignedInt(rest.getShort());
-                if (type == ADDRESS && length == Integer.BYTES) {
-                    addresses.add(rest.getInt());
-                } else {
-                    rest.position(rest.position() + length);
-                }
-            }
-        } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException cut) {
-            // What could be read is the answer.
+        if (!answers(question, answer)) {
+            return List.of();
         }
-        return addresses;
-    }
-
-    private static void skipName(ByteBuffer rest) {
-        for (int length = rest.get(); length != 0; length = rest.get()) {
-            if (length < 0) {
-                rest.get(); // the rest stands elsewhere
-                return;
-            }
-            rest.position(rest.position() + length);
+        try {
+            return new Message(answer)
+                    .getSection(Section.ANSWER).stream()
+                            .filter(ARecord.class::isInstance)
+                            .map(record -> Addressing.number(record.rdataToWireCanonical()))
+                            .toList();
+        } catch (IOException | IllegalArgumentException malformed) {
+            return List.of();
         }
     }
 }

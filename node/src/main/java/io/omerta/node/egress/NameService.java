@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.Type;
 
 /** The name server of one machine. On the tunnels' thread, where its answers are given too. */
 final class NameService {
@@ -20,10 +21,11 @@ final class NameService {
     private static final String CONSUMER_NAME = "consumer";
 
     /**
-     * NS, CNAME, SOA, MX, TXT, SRV, NAPTR and CAA. Other types lead to addresses that the machine cannot use, or tell it the names in
+     * Other types lead to addresses that the machine cannot use, or tell it the names in
      * the consumer's networks.
      */
-    private static final Set<Integer> PASSED_ON = Set.of(2, 5, 6, 15, 16, 33, 35, 257);
+    private static final Set<Integer> PASSED_ON =
+            Set.of(Type.NS, Type.CNAME, Type.SOA, Type.MX, Type.TXT, Type.SRV, Type.NAPTR, Type.CAA);
 
     private final Executor loop;
     private final EgressRules rules;

@@ -40,7 +40,11 @@ class NameServiceTest {
         ByteBuffer content = ends.nextDatagram().content();
         byte[] answer = new byte[content.remaining()];
         content.get(answer);
-        assertTrue(DnsMessage.answers(question, answer), "with the number and the letters of the question");
+        assertTrue(DnsMessage.answers(question, answer));
+        assertEquals(
+                ByteBuffer.wrap(question).position(12),
+                ByteBuffer.wrap(answer, 12, question.length - 12),
+                "letter case");
         return answer;
     }
 
