@@ -1,36 +1,62 @@
 package io.omerta.cli.editor;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.gson.JsonParseException;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.eclipse.lsp4j.ClientCapabilities;
+import org.eclipse.lsp4j.CodeActionParams;
+import org.eclipse.lsp4j.DefinitionParams;
+import org.eclipse.lsp4j.Diagnostic;
+import org.eclipse.lsp4j.DidChangeTextDocumentParams;
+import org.eclipse.lsp4j.DidCloseTextDocumentParams;
+import org.eclipse.lsp4j.DidOpenTextDocumentParams;
+import org.eclipse.lsp4j.DidSaveTextDocumentParams;
+import org.eclipse.lsp4j.DocumentFormattingParams;
+import org.eclipse.lsp4j.HoverCapabilities;
+import org.eclipse.lsp4j.HoverParams;
+import org.eclipse.lsp4j.InitializeParams;
+import org.eclipse.lsp4j.InitializeResult;
+import org.eclipse.lsp4j.MarkupKind;
+import org.eclipse.lsp4j.PublishDiagnosticsParams;
+import org.eclipse.lsp4j.Range;
+import org.eclipse.lsp4j.ServerCapabilities;
+import org.eclipse.lsp4j.ServerInfo;
+import org.eclipse.lsp4j.TextDocumentClientCapabilities;
+import org.eclipse.lsp4j.TextDocumentIdentifier;
+import org.eclipse.lsp4j.TextDocumentSyncKind;
+import org.eclipse.lsp4j.jsonrpc.JsonRpcException;
+import org.eclipse.lsp4j.jsonrpc.MessageConsumer;
+import org.eclipse.lsp4j.jsonrpc.MessageIssueException;
+import org.eclipse.lsp4j.jsonrpc.json.MessageJsonHandler;
+import org.eclipse.lsp4j.jsonrpc.json.StreamMessageConsumer;
+import org.eclipse.lsp4j.jsonrpc.messages.Message;
+import org.eclipse.lsp4j.jsonrpc.messages.NotificationMessage;
+import org.eclipse.lsp4j.jsonrpc.messages.RequestMessage;
+import org.eclipse.lsp4j.jsonrpc.messages.ResponseError;
+import org.eclipse.lsp4j.jsonrpc.messages.ResponseErrorCode;
+import org.eclipse.lsp4j.jsonrpc.messages.ResponseMessage;
+import org.eclipse.lsp4j.jsonrpc.services.ServiceEndpoints;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves one editor (Language Server Protocol 3.17 over JSON-RPC 2.0): tells the diagnostics of all open documents when
  * one of them changes, and answers one message after the other.
  */
 public final class LanguageServer {
-    private static final int PARSE_ERROR = -32700;
-    private static final int INVALID_REQUEST = -32600;
-    private static final int METHOD_NOT_FOUND = -32601;
-    private static final int NOT_INITIALIZED = -32002;
-
-    private static final int FULL_TEXT = 1;
-
-    private static final JsonMapper JSON = JsonMapper.builder().build();
-
+    private final MessageJsonHandler json = new MessageJsonHandler(
+            ServiceEndpoints.getSupportedMethods(org.eclipse.lsp4j.services.LanguageServer.class));
     private final LspFrames frames;
+    private final MessageConsumer editor;
     private final OmtWorkspace workspace = new OmtWorkspace();
     private Phase phase = Phase.NEW;
+    private String hoverFormat = MarkupKind.PLAINTEXT;
 
     private enum Phase {
         /** Only "initialize" is answered. */
@@ -42,7 +68,8 @@ public final class LanguageServer {
     }
 
     public LanguageServer(InputStream in, OutputStream out) {
-        this.frames = new LspFrames(in, out);
+        this.frames = new LspFrames(in);
+        this.editor = new StreamMessageConsumer(out, json);
     }
 
     /**
@@ -52,137 +79,153 @@ public final class LanguageServer {
      * @throws InvalidInputException if what comes is not the protocol
      */
     public boolean run() throws IOException {
-        Optional<byte[]> content = frames.read();
-        while (content.isPresent()) {
-            JsonNode message = parsed(content.get());
-            if (message.path("method").asText().equals("exit")) {
-                break;
+        try {
+            for (Optional<byte[]> content = frames.read(); content.isPresent(); content = frames.read()) {
+                Message message = parse(content.get());
+                if (message instanceof RequestMessage request) {
+                    answer(request);
+                } else if (message instanceof NotificationMessage notification) {
+                    if (notification.getMethod().equals("exit")) {
+                        break;
+                    } else if (phase == Phase.RUNNING && update(notification.getParams())) {
+                        // Any open document may import the changed one.
+                        workspace
+                                .uris()
+                                .forEach(uri -> publish(
+                                        uri,
+                                        LspFindings.diagnostics(
+                                                workspace.document(uri).orElseThrow())));
+                    }
+                }
             }
-            handle(message);
-            content = frames.read();
+        } catch (JsonRpcException unwritable) {
+            throw new IOException(unwritable.getMessage(), unwritable);
         }
         return phase == Phase.SHUT_DOWN;
     }
 
-    /** An empty object, already answered, if it is not JSON. */
-    private JsonNode parsed(byte[] content) throws IOException {
+    /** Null, with the error already sent, if the message is malformed. */
+    private @Nullable Message parse(byte[] content) {
         try {
-            return JSON.readTree(content);
-        } catch (JsonProcessingException e) {
-            fail(NullNode.getInstance(), PARSE_ERROR, "the message is not JSON");
-            return JsonNodeFactory.instance.objectNode();
+            return json.parseMessage(new String(content, StandardCharsets.UTF_8));
+        } catch (MessageIssueException e) {
+            if (e.getRpcMessage() instanceof RequestMessage request) {
+                fail(request, ResponseErrorCode.InvalidParams, "the parameters are malformed");
+            }
+        } catch (JsonParseException | IllegalArgumentException e) {
+            fail(new RequestMessage(), ResponseErrorCode.ParseError, "the message is not JSON-RPC");
         }
+        return null;
     }
 
-    private void handle(JsonNode message) throws IOException {
-        JsonNode id = message.path("id");
-        String method = message.path("method").asText();
-        if (method.isEmpty()) {
-            return; // an answer, though nothing was asked
-        }
-        if (id.isMissingNode()) {
-            if (phase == Phase.RUNNING) {
-                heed(method, message.path("params"));
-            }
-        } else if (phase == Phase.NEW && !method.equals("initialize")) {
-            fail(id, NOT_INITIALIZED, "\"initialize\" comes first");
+    private void answer(RequestMessage request) {
+        String method = request.getMethod();
+        Object params = request.getParams();
+        if (phase == Phase.NEW && !method.equals("initialize")) {
+            fail(request, ResponseErrorCode.ServerNotInitialized, "\"initialize\" comes first");
         } else if (phase == Phase.SHUT_DOWN || (phase == Phase.RUNNING && method.equals("initialize"))) {
-            fail(id, INVALID_REQUEST, "\"" + method + "\" is not awaited now");
+            fail(request, ResponseErrorCode.InvalidRequest, "\"" + method + "\" is not awaited now");
+        } else if (method.equals("initialize")) {
+            reply(request, initialize(params instanceof InitializeParams given ? given : new InitializeParams()));
+        } else if (method.equals("shutdown")) {
+            phase = Phase.SHUT_DOWN;
+            reply(request, null);
+        } else if (params instanceof HoverParams at) {
+            reply(request, at.getTextDocument(), open -> LspNames.hover(open, at.getPosition(), hoverFormat));
+        } else if (params instanceof DefinitionParams at) {
+            reply(request, at.getTextDocument(), open -> LspNames.places(open, at.getPosition()));
+        } else if (params instanceof CodeActionParams at) {
+            reply(
+                    request,
+                    at.getTextDocument(),
+                    open -> LspFindings.mends(open, Objects.requireNonNullElseGet(at.getRange(), Range::new)));
+        } else if (params instanceof DocumentFormattingParams whole) {
+            reply(request, whole.getTextDocument(), LspFindings::layout);
         } else {
-            answer(id, method, message.path("params"));
+            fail(request, ResponseErrorCode.MethodNotFound, "\"" + method + "\" is not offered");
         }
     }
 
-    private void answer(JsonNode id, String method, JsonNode params) throws IOException {
-        switch (method) {
-            case "initialize" -> {
-                workspace.addRoot(params.path("rootUri").asText());
-                params.path("workspaceFolders")
-                        .forEach(folder -> workspace.addRoot(folder.path("uri").asText()));
-                phase = Phase.RUNNING;
-                reply(id, capabilities());
-            }
-            case "shutdown" -> {
-                phase = Phase.SHUT_DOWN;
-                reply(id, NullNode.getInstance());
-            }
-            case "textDocument/hover" -> reply(
-                    id, about(params, open -> LspNames.hover(open, params.path("position"))));
-            case "textDocument/definition" -> reply(
-                    id, about(params, open -> LspNames.places(open, params.path("position"))));
-            case "textDocument/codeAction" -> reply(
-                    id, about(params, open -> LspFindings.mends(open, params.path("range"))));
-            case "textDocument/formatting" -> reply(id, about(params, LspFindings::layout));
-            default -> fail(id, METHOD_NOT_FOUND, "\"" + method + "\" is not offered");
+    /** Applies a notification; returns false for one that is unknown or incomplete, which is ignored. */
+    private boolean update(@Nullable Object params) {
+        if (params instanceof DidOpenTextDocumentParams opened && opened.getTextDocument() != null) {
+            return put(
+                    opened.getTextDocument().getUri(), opened.getTextDocument().getText());
+        } else if (params instanceof DidChangeTextDocumentParams changed && changed.getTextDocument() != null) {
+            var changes = changed.getContentChanges();
+            var last = changes == null || changes.isEmpty() ? null : changes.get(changes.size() - 1);
+            return last != null && put(changed.getTextDocument().getUri(), last.getText());
+        } else if (params instanceof DidCloseTextDocumentParams closed
+                && closed.getTextDocument() != null
+                && workspace.remove(closed.getTextDocument().getUri())) {
+            publish(closed.getTextDocument().getUri(), List.of());
+            return true;
         }
+        return params instanceof DidSaveTextDocumentParams; // it may have had no file until now
     }
 
-    /** A notification; those that mean nothing here are passed over, as the protocol has it. */
-    private void heed(String method, JsonNode params) throws IOException {
-        String uri = params.path("textDocument").path("uri").asText();
-        switch (method) {
-            case "textDocument/didOpen" -> workspace.put(
-                    uri, params.path("textDocument").path("text").asText());
-            case "textDocument/didChange" -> {
-                JsonNode changes = params.path("contentChanges");
-                workspace.put(uri, changes.path(changes.size() - 1).path("text").asText());
-            }
-            case "textDocument/didClose" -> {
-                workspace.remove(uri);
-                publish(uri, JsonNodeFactory.instance.arrayNode());
-            }
-            case "textDocument/didSave" -> {} // it may have had no file until now
-            default -> {
-                return;
-            }
+    private boolean put(@Nullable String uri, @Nullable String text) {
+        if (uri == null || text == null) {
+            return false;
         }
-        for (String open : workspace.uris()) { // one of them may import the one that has changed
-            publish(open, LspFindings.diagnostics(workspace.document(open).orElseThrow()));
+        workspace.put(uri, text);
+        return true;
+    }
+
+    @SuppressWarnings("deprecation") // editors without workspace folders send only rootUri
+    private InitializeResult initialize(InitializeParams params) {
+        workspace.addRoot(params.getRootUri());
+        if (params.getWorkspaceFolders() != null) {
+            params.getWorkspaceFolders().forEach(folder -> workspace.addRoot(folder.getUri()));
         }
+        hoverFormat = Optional.ofNullable(params.getCapabilities())
+                .map(ClientCapabilities::getTextDocument)
+                .map(TextDocumentClientCapabilities::getHover)
+                .map(HoverCapabilities::getContentFormat)
+                .flatMap(formats -> formats.stream()
+                        .filter(format -> MarkupKind.MARKDOWN.equals(format) || MarkupKind.PLAINTEXT.equals(format))
+                        .findFirst())
+                .orElse(MarkupKind.PLAINTEXT);
+        phase = Phase.RUNNING;
+        ServerCapabilities capabilities = new ServerCapabilities();
+        capabilities.setTextDocumentSync(TextDocumentSyncKind.Full);
+        capabilities.setHoverProvider(true);
+        capabilities.setDefinitionProvider(true);
+        capabilities.setCodeActionProvider(true);
+        capabilities.setDocumentFormattingProvider(true);
+        return new InitializeResult(capabilities, new ServerInfo("omerta"));
     }
 
-    private static ObjectNode capabilities() {
-        ObjectNode result = JsonNodeFactory.instance.objectNode();
-        ObjectNode capabilities = result.putObject("capabilities");
-        capabilities.put("textDocumentSync", FULL_TEXT);
-        capabilities.put("hoverProvider", true);
-        capabilities.put("definitionProvider", true);
-        capabilities.put("codeActionProvider", true);
-        capabilities.put("documentFormattingProvider", true);
-        result.putObject("serverInfo").put("name", "omerta");
-        return result;
+    private void publish(String uri, List<Diagnostic> diagnostics) {
+        NotificationMessage message = new NotificationMessage();
+        message.setMethod("textDocument/publishDiagnostics");
+        message.setParams(new PublishDiagnosticsParams(uri, diagnostics));
+        editor.consume(message);
     }
 
-    /** The answer to a question about an open document; null for one that is not open. */
-    private JsonNode about(JsonNode params, Function<OmtWorkspace.Document, JsonNode> question) {
-        return workspace
-                .document(params.path("textDocument").path("uri").asText())
-                .map(question)
-                .orElse(NullNode.getInstance());
+    /** Answers a question about an open document; the result is null for one that is not open. */
+    private void reply(
+            RequestMessage request,
+            @Nullable TextDocumentIdentifier document,
+            Function<OmtWorkspace.Document, @Nullable Object> question) {
+        reply(
+                request,
+                document == null
+                        ? null
+                        : workspace.document(document.getUri()).map(question).orElse(null));
     }
 
-    private void publish(String uri, ArrayNode diagnostics) throws IOException {
-        ObjectNode message = message();
-        message.put("method", "textDocument/publishDiagnostics");
-        message.putObject("params").put("uri", uri).set("diagnostics", diagnostics);
-        frames.write(JSON.writeValueAsBytes(message));
+    private void reply(RequestMessage request, @Nullable Object result) {
+        ResponseMessage response = new ResponseMessage();
+        response.setRawId(request.getRawId());
+        response.setResult(result);
+        editor.consume(response);
     }
 
-    private void reply(JsonNode id, JsonNode result) throws IOException {
-        ObjectNode message = message();
-        message.set("id", id);
-        message.set("result", result);
-        frames.write(JSON.writeValueAsBytes(message));
-    }
-
-    private void fail(JsonNode id, int code, String why) throws IOException {
-        ObjectNode message = message();
-        message.set("id", id);
-        message.putObject("error").put("code", code).put("message", why);
-        frames.write(JSON.writeValueAsBytes(message));
-    }
-
-    private static ObjectNode message() {
-        return JsonNodeFactory.instance.objectNode().put("jsonrpc", "2.0");
+    private void fail(RequestMessage request, ResponseErrorCode code, String why) {
+        ResponseMessage response = new ResponseMessage();
+        response.setRawId(request.getRawId());
+        response.setError(new ResponseError(code, why, null));
+        editor.consume(response);
     }
 }

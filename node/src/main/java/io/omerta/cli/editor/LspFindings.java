@@ -1,14 +1,9 @@
 package io.omerta.cli.editor;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.format.Formatter;
 import io.omerta.protocol.language.source.Diagnostic;
 import io.omerta.protocol.language.source.Fix;
-import io.omerta.protocol.language.source.RelatedSpan;
 import io.omerta.protocol.language.source.Severity;
 import io.omerta.protocol.language.source.Source;
 import io.omerta.protocol.language.source.Span;
@@ -16,35 +11,40 @@ import io.omerta.protocol.language.source.TextEdit;
 import io.omerta.protocol.language.syntax.ParsedFile;
 import io.omerta.protocol.language.syntax.Parser;
 import io.omerta.scenarios.model.InvalidInputException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.eclipse.lsp4j.CodeAction;
+import org.eclipse.lsp4j.CodeActionKind;
+import org.eclipse.lsp4j.DiagnosticRelatedInformation;
+import org.eclipse.lsp4j.DiagnosticSeverity;
+import org.eclipse.lsp4j.Range;
+import org.eclipse.lsp4j.WorkspaceEdit;
 
 /** What is wrong with an open document, and the edits that mend it or bring it into the canonical layout. */
 final class LspFindings {
-    private static final int ERROR = 1;
-    private static final int WARNING = 2;
-
     private LspFindings() {}
 
-    static ArrayNode diagnostics(OmtWorkspace.Document document) {
-        ArrayNode found = JsonNodeFactory.instance.arrayNode();
+    static List<org.eclipse.lsp4j.Diagnostic> diagnostics(OmtWorkspace.Document document) {
         try {
-            check(document).forEach(diagnostic -> found.add(diagnostic(document, diagnostic)));
+            return check(document).stream()
+                    .map(found -> diagnostic(document, found))
+                    .toList();
         } catch (InvalidInputException unreadableImport) {
-            ObjectNode node = found.addObject();
-            node.set("range", LspRange.of(document.source().span(0, 0)));
-            node.put("severity", ERROR);
-            node.put("source", "omerta");
-            node.put("message", unreadableImport.getMessage());
+            return List.of(new org.eclipse.lsp4j.Diagnostic(
+                    LspRange.of(document.source().span(0, 0)),
+                    unreadableImport.getMessage(),
+                    DiagnosticSeverity.Error,
+                    "omerta"));
         }
-        return found;
     }
 
     /** The ways to mend what is wrong on the lines of a range: the cursor is seldom on the very character. */
-    static ArrayNode mends(OmtWorkspace.Document document, JsonNode range) {
+    static List<CodeAction> mends(OmtWorkspace.Document document, Range range) {
         Source source = document.source();
-        int firstLine = source.lineAt(LspRange.offset(source, range.path("start")));
-        int lastLine = source.lineAt(LspRange.offset(source, range.path("end")));
-        ArrayNode actions = JsonNodeFactory.instance.arrayNode();
+        int firstLine = source.lineAt(LspRange.offset(source, range.getStart()));
+        int lastLine = source.lineAt(LspRange.offset(source, range.getEnd()));
+        List<CodeAction> actions = new ArrayList<>();
         try {
             for (Diagnostic diagnostic : check(document)) {
                 Span span = diagnostic.span();
@@ -61,7 +61,7 @@ final class LspFindings {
     }
 
     /** No edit for a document that cannot be parsed: its diagnostics say why. */
-    static ArrayNode layout(OmtWorkspace.Document document) {
+    static List<org.eclipse.lsp4j.TextEdit> layout(OmtWorkspace.Document document) {
         Source source = document.source();
         ParsedFile parsed = Parser.parse(source);
         String formatted = parsed.isWhole() ? Formatter.format(parsed) : source.text();
@@ -78,35 +78,29 @@ final class LspFindings {
                 .toList();
     }
 
-    private static ObjectNode diagnostic(OmtWorkspace.Document document, Diagnostic diagnostic) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
-        node.set("range", LspRange.of(diagnostic.span()));
-        node.put("severity", diagnostic.severity() == Severity.ERROR ? ERROR : WARNING);
-        node.put("code", diagnostic.code().label());
-        node.put("source", "omerta");
-        node.put("message", diagnostic.message());
-        ArrayNode related = node.putArray("relatedInformation");
-        for (RelatedSpan place : diagnostic.related()) {
-            ObjectNode information = related.addObject();
-            information.set("location", document.location(place.span()));
-            information.put("message", place.message());
-        }
-        return node;
+    private static org.eclipse.lsp4j.Diagnostic diagnostic(OmtWorkspace.Document document, Diagnostic diagnostic) {
+        DiagnosticSeverity severity =
+                diagnostic.severity() == Severity.ERROR ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning;
+        var shown = new org.eclipse.lsp4j.Diagnostic(
+                LspRange.of(diagnostic.span()), diagnostic.message(), severity, "omerta");
+        shown.setCode(diagnostic.code().label());
+        shown.setRelatedInformation(diagnostic.related().stream()
+                .map(place -> new DiagnosticRelatedInformation(document.location(place.span()), place.message()))
+                .toList());
+        return shown;
     }
 
-    private static ObjectNode action(OmtWorkspace.Document document, Diagnostic diagnostic, Fix fix) {
-        ObjectNode action = JsonNodeFactory.instance.objectNode();
-        action.put("title", fix.description());
-        action.put("kind", "quickfix");
-        action.putArray("diagnostics").add(diagnostic(document, diagnostic));
-        action.putObject("edit").putObject("changes").set(document.uri(), edits(fix.edits()));
+    private static CodeAction action(OmtWorkspace.Document document, Diagnostic diagnostic, Fix fix) {
+        CodeAction action = new CodeAction(fix.description());
+        action.setKind(CodeActionKind.QuickFix);
+        action.setDiagnostics(List.of(diagnostic(document, diagnostic)));
+        action.setEdit(new WorkspaceEdit(Map.of(document.uri(), edits(fix.edits()))));
         return action;
     }
 
-    private static ArrayNode edits(List<TextEdit> edits) {
-        ArrayNode all = JsonNodeFactory.instance.arrayNode();
-        edits.forEach(
-                edit -> all.addObject().put("newText", edit.replacement()).set("range", LspRange.of(edit.span())));
-        return all;
+    private static List<org.eclipse.lsp4j.TextEdit> edits(List<TextEdit> edits) {
+        return edits.stream()
+                .map(edit -> new org.eclipse.lsp4j.TextEdit(LspRange.of(edit.span()), edit.replacement()))
+                .toList();
     }
 }

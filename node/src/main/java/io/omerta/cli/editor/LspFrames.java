@@ -4,15 +4,14 @@ import io.omerta.scenarios.model.InvalidInputException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of the Language Server Protocol on a pair of streams: header fields, an empty line, and as many bytes as the
- * header tells (Language Server Protocol 3.17, "Base Protocol"). What it reads is bounded.
+ * Splits the editor's input into messages (Language Server Protocol 3.17, "Base Protocol"). Used instead of LSP4J's reader,
+ * because headers and contents must be bounded and a framing error must end the session.
  */
 final class LspFrames {
     /** Room for a document of the largest size, each byte of it escaped. */
@@ -23,11 +22,9 @@ final class LspFrames {
     private static final String LENGTH = "content-length:";
 
     private final InputStream in;
-    private final OutputStream out;
 
-    LspFrames(InputStream in, OutputStream out) {
+    LspFrames(InputStream in) {
         this.in = in;
-        this.out = out;
     }
 
     /**
@@ -53,12 +50,6 @@ final class LspFrames {
             }
         }
         throw malformed("a header has more than " + MAX_HEADER_LINES + " lines");
-    }
-
-    void write(byte[] content) throws IOException {
-        out.write(("Content-Length: " + content.length + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
-        out.write(content);
-        out.flush();
     }
 
     private byte[] content(int lengthBytes) throws IOException {

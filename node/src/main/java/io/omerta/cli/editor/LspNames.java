@@ -1,13 +1,14 @@
 package io.omerta.cli.editor;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.eclipse.lsp4j.Hover;
+import org.eclipse.lsp4j.Location;
+import org.eclipse.lsp4j.MarkupContent;
+import org.eclipse.lsp4j.MarkupKind;
+import org.eclipse.lsp4j.Position;
+import org.jspecify.annotations.Nullable;
 
 /** What a name in an open document means, and where it is declared. */
 final class LspNames {
@@ -16,35 +17,28 @@ final class LspNames {
 
     private LspNames() {}
 
-    static JsonNode hover(OmtWorkspace.Document document, JsonNode position) {
-        List<OmtDefinitions.Definition> found = definitions(document, position);
-        if (found.isEmpty()) {
-            return NullNode.getInstance();
-        }
-        ObjectNode hover = JsonNodeFactory.instance.objectNode();
-        ObjectNode contents = hover.putObject("contents");
-        contents.put("kind", "markdown");
-        contents.put("value", found.stream().map(LspNames::shown).collect(Collectors.joining("\n")));
-        return hover;
+    static @Nullable Hover hover(OmtWorkspace.Document document, Position position, String format) {
+        String text = definitions(document, position).stream()
+                .map(definition -> shown(definition, format))
+                .collect(Collectors.joining("\n"));
+        return text.isEmpty() ? null : new Hover(new MarkupContent(format, text));
     }
 
-    private static String shown(OmtDefinitions.Definition definition) {
+    private static String shown(OmtDefinitions.Definition definition, String format) {
         List<String> lines = definition.declaration().text().lines().toList();
         String cut = lines.size() > MAX_HOVER_LINES ? "\n..." : "";
         String owner = definition.owner().isEmpty() ? "" : "\nof " + definition.owner();
-        return "```omt\n" + lines.stream().limit(MAX_HOVER_LINES).collect(Collectors.joining("\n")) + cut + "\n```"
-                + owner;
+        String code = lines.stream().limit(MAX_HOVER_LINES).collect(Collectors.joining("\n")) + cut;
+        return (format.equals(MarkupKind.MARKDOWN) ? "```omt\n" + code + "\n```" : code) + owner;
     }
 
-    static JsonNode places(OmtWorkspace.Document document, JsonNode position) {
-        ArrayNode locations = JsonNodeFactory.instance.arrayNode();
-        for (OmtDefinitions.Definition definition : definitions(document, position)) {
-            locations.add(document.location(definition.name().span()));
-        }
-        return locations;
+    static List<Location> places(OmtWorkspace.Document document, Position position) {
+        return definitions(document, position).stream()
+                .map(definition -> document.location(definition.name().span()))
+                .toList();
     }
 
-    private static List<OmtDefinitions.Definition> definitions(OmtWorkspace.Document document, JsonNode position) {
+    private static List<OmtDefinitions.Definition> definitions(OmtWorkspace.Document document, Position position) {
         try {
             return OmtDefinitions.of(document.source(), document.imports())
                     .at(LspRange.offset(document.source(), position));

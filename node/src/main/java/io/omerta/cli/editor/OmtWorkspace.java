@@ -1,7 +1,5 @@
 package io.omerta.cli.editor;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.files.OmtFiles;
 import io.omerta.cli.files.OmtImports;
 import io.omerta.protocol.language.check.ImportSource;
@@ -17,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.eclipse.lsp4j.Location;
+import org.jspecify.annotations.Nullable;
 
 /** The documents open in an editor; an import of one of them is what the editor shows, not what the disk holds. */
 final class OmtWorkspace {
@@ -30,29 +30,27 @@ final class OmtWorkspace {
      */
     record Document(String uri, Source source, ImportSource imports, OmtFiles files) {
         /** A place in it, or in a file that it refers to, as the editor names it. */
-        ObjectNode location(Span span) {
-            ObjectNode location = JsonNodeFactory.instance.objectNode();
-            location.put(
-                    "uri",
+        Location location(Span span) {
+            return new Location(
                     span.source() == source
                             ? uri
-                            : files.path(span.source()).toUri().toString());
-            location.set("range", LspRange.of(span));
-            return location;
+                            : files.path(span.source()).toUri().toString(),
+                    LspRange.of(span));
         }
     }
 
     /** A folder that is open in the editor: the imports of the documents in it are looked for up to there. */
-    void addRoot(String uri) {
-        path(uri).ifPresent(roots::add);
+    void addRoot(@Nullable String uri) {
+        Optional.ofNullable(uri).flatMap(OmtWorkspace::path).ifPresent(roots::add);
     }
 
     void put(String uri, String text) {
         texts.put(uri, text);
     }
 
-    void remove(String uri) {
-        texts.remove(uri);
+    /** Returns whether the document was open. */
+    boolean remove(String uri) {
+        return texts.remove(uri) != null;
     }
 
     /** The URIs of the open documents, in the order in which they were opened. */

@@ -129,6 +129,48 @@ class LanguageServerTest {
         assertTrue(shown.startsWith("```omt\n" + declaration), shown);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "[]", "[\"plaintext\"]", "[\"html\",\"plaintext\",\"markdown\"]"})
+    void hoverIsPlainTextUnlessTheEditorPrefersMarkdown(String formats) throws IOException {
+        initialize(formats);
+        open("small.omt", SmallProtocol.CLEAN);
+        request(2, "textDocument/hover", place("small.omt", SmallProtocol.CLEAN.lastIndexOf("PATIENCE")));
+
+        JsonNode contents = answer(2, run()).path("contents");
+        assertEquals("plaintext", contents.path("kind").asText());
+        assertTrue(contents.path("value").asText().startsWith("PATIENCE = 5 seconds"), contents.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "null",
+                "7",
+                "[]",
+                "{}",
+                "{\"textDocument\":{}}",
+                "{\"textDocument\":{\"uri\":\"URI\"}}",
+                "{\"position\":{\"line\":\"x\"}}"
+            })
+    void malformedParametersDoNotEndTheSession(String template) throws IOException {
+        String params = template.replace("URI", uri("small.omt"));
+        initialize();
+        open("small.omt", SmallProtocol.CLEAN);
+        List.of("hover", "definition", "codeAction", "formatting")
+                .forEach(method -> request(2, "textDocument/" + method, params));
+        List.of("didOpen", "didChange", "didSave", "didClose")
+                .forEach(method -> notification("textDocument/" + method, params));
+        frame(params);
+        request(3, "shutdown", "null");
+
+        assertEquals(
+                4,
+                run().stream()
+                        .filter(message -> message.path("id").asInt() == 2)
+                        .count());
+        assertTrue(orderly);
+    }
+
     @Test
     void aPlaceWithoutANameHasNoAnswer() throws IOException {
         initialize();
@@ -278,7 +320,15 @@ class LanguageServerTest {
     }
 
     private void initialize() {
-        request(1, "initialize", "{\"rootUri\":\"" + folder.toUri() + "\"}");
+        initialize("[\"markdown\"]");
+    }
+
+    private void initialize(String hoverFormats) {
+        request(
+                1,
+                "initialize",
+                "{\"rootUri\":\"%s\",\"capabilities\":{\"textDocument\":{\"hover\":{\"contentFormat\":%s}}}}"
+                        .formatted(folder.toUri(), hoverFormats));
     }
 
     private void open(String name, String text) {
@@ -362,7 +412,7 @@ class LanguageServerTest {
     private List<JsonNode> run() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         orderly = new LanguageServer(new ByteArrayInputStream(script.toByteArray()), out).run();
-        LspFrames said = new LspFrames(new ByteArrayInputStream(out.toByteArray()), new ByteArrayOutputStream());
+        LspFrames said = new LspFrames(new ByteArrayInputStream(out.toByteArray()));
         List<JsonNode> messages = new ArrayList<>();
         for (var content = said.read(); content.isPresent(); content = said.read()) {
             messages.add(JSON.readTree(content.get()));
