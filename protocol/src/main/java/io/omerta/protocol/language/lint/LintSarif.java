@@ -86,6 +86,7 @@ public final class LintSarif {
         json.writeStartObject();
         json.writeStringField("id", code.label());
         message("shortDescription", code.title());
+        message("fullDescription", code.title() + ". " + CodeHelp.of(code));
         message("help", CodeHelp.of(code));
         json.writeObjectFieldStart("defaultConfiguration");
         json.writeStringField("level", code.severity().label());

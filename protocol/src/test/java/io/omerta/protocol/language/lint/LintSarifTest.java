@@ -37,6 +37,9 @@ class LintSarifTest {
                               "shortDescription": {
                                 "text": "unexpected token or unclosed bracket"
                               },
+                              "fullDescription": {
+                                "text": "unexpected token or unclosed bracket. HELP"
+                              },
                               "help": {
                                 "text": "HELP"
                               },
