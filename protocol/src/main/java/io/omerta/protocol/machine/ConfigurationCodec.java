@@ -17,7 +17,10 @@ import java.util.TreeMap;
 /**
  * Configurations of one machine as values, for journals and replays. What is decoded is a configuration that the machine
  * could be in as far as types, timers and bounds tell.
+ *
+ * @deprecated Neither the node nor the simulator stores configurations.
  */
+@Deprecated
 public final class ConfigurationCodec {
     /** What became of a value that should be a configuration. */
     public sealed interface Restored {

@@ -9,7 +9,9 @@ import io.omerta.protocol.wire.PeerId;
  * @param evidenced whether evidence comes with it
  * @param dealings sessions between the two that were settled before, at least 0
  * @param ageDays at least 0
+ * @deprecated No protocol version uses this rule.
  */
+@Deprecated
 public record Assertion(
         PeerId asserter, PeerId subject, long scoreMilli, boolean evidenced, long dealings, long ageDays) {
     /** Days in which the part of an assertion that passes falls to 1 / e. */

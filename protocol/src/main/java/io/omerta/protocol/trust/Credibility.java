@@ -5,7 +5,10 @@ package io.omerta.protocol.trust;
  *
  * <p>Without the bound, peers of much trust that praise each other would raise each other for ever; with it, what one
  * assertion does is bounded by its score.
+ *
+ * @deprecated No protocol version uses this rule.
  */
+@Deprecated
 public final class Credibility {
     /** The trust from which on the word counts in full, in thousandths. */
     public static final long REFERENCE_MILLI = 100_000;

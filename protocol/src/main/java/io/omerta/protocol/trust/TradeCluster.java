@@ -12,7 +12,9 @@ import java.util.TreeSet;
  * @param members at least one, in rising order
  * @param internalMicros volume among them, micro-credits, at least 0
  * @param externalMicros volume between them and others, at least 0
+ * @deprecated No protocol version uses this rule.
  */
+@Deprecated
 public record TradeCluster(SortedSet<PeerId> members, long internalMicros, long externalMicros) {
     /** Isolation above which the members count as one, in thousandths. */
     public static final long ISOLATION_THRESHOLD_MILLI = 900;

@@ -14,7 +14,10 @@ import java.util.stream.IntStream;
  * that work up trust. Rings that trade in one direction only are not found here.
  *
  * <p>Mutable; owned by one machine or one simulation.
+ *
+ * @deprecated No protocol version uses this rule.
  */
+@Deprecated
 public final class TradeGraph {
     /** Volume by provider, then consumer. Every peer that traded is a key. */
     private final TreeMap<PeerId, TreeMap<PeerId, Long>> sales = new TreeMap<>();

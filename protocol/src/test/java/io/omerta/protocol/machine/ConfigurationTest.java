@@ -26,6 +26,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Fingerprints of configurations, and their encoding. */
+@SuppressWarnings("deprecation")
 class ConfigurationTest {
     private final Sketch sketch = new Sketch("S", "A");
     private final MessageModel go = sketch.message("GO", Type.Scalar.INT);

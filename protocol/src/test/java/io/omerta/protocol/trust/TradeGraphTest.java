@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation")
 class TradeGraphTest {
     private final Neighbours neighbours = new Neighbours();
     private final TradeGraph graph = new TradeGraph();
