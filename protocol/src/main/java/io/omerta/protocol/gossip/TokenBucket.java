@@ -16,6 +16,11 @@ public final class TokenBucket {
         this.updatedMillis = nowMillis;
     }
 
+    /** A bucket whose burst is one second's worth of tokens. */
+    public TokenBucket(int ratePerSecond, long nowMillis) {
+        this(ratePerSecond, ratePerSecond, nowMillis);
+    }
+
     /** Takes a token if there is one. */
     public boolean take(long nowMillis) {
         // A clock that was set back fills nothing until it has caught up.
@@ -28,6 +33,15 @@ public final class TokenBucket {
         }
         milliTokens -= MILLI;
         return true;
+    }
+
+    /** Like {@link #take}, but a refusal costs a token too, so nothing passes while demand exceeds the rate. */
+    public boolean demand(long nowMillis) {
+        boolean taken = take(nowMillis);
+        if (!taken) {
+            charge(1);
+        }
+        return taken;
     }
 
     /** Takes tokens whether or not there are any, but at most as many as make a full bucket. */
