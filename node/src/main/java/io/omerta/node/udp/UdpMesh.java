@@ -30,8 +30,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,7 +49,8 @@ public final class UdpMesh implements Link {
     /** Taken at once, before one stranger is answered. */
     static final int DATAGRAMS_PER_READ = 64;
 
-    private static final int SOCKET_BUFFER_BYTES = 4 << 20;
+    /** Requested for each direction; the operating system may grant less. */
+    public static final int SOCKET_BUFFER_BYTES = 4 << 20;
 
     /** What other threads may have handed over and is not yet in the queue of a peer. */
     private static final long HANDED_OVER_BYTES_MAX = 64 << 20;
@@ -59,6 +63,7 @@ public final class UdpMesh implements Link {
     private final int datagramBytesMax;
     private final long startedAt = System.nanoTime();
     private final AtomicLong handedOverBytes = new AtomicLong();
+    private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
     private final EffectsOnSocket effects;
     private final LocalAddresses localAddresses = new LocalAddresses();
     private final Channel channel;
@@ -81,6 +86,9 @@ public final class UdpMesh implements Link {
         Surroundings surroundings = new SystemSurroundings(() -> effects.wallNanos.getAsLong());
         this.core = new MeshCore(identity, network, settings.mesh(), surroundings, effects, now());
         this.seeds = new Seeds(settings, this::run, listener::hostUnknown);
+        loop.terminationFuture()
+                .addListener(ended -> pending.forEach(
+                        future -> future.completeExceptionally(new IllegalStateException("the mesh is closed"))));
     }
 
     /**
@@ -89,6 +97,17 @@ public final class UdpMesh implements Link {
      * @throws IOException if it cannot listen; the message is one line for the operator
      */
     public static UdpMesh open(Identity identity, NetworkKey network, UdpSettings settings, LinkListener listener)
+            throws IOException {
+        return open(identity, network, settings, listener, Map.of());
+    }
+
+    /** The same, with request handlers by topic that are in place before the first datagram is read. */
+    public static UdpMesh open(
+            Identity identity,
+            NetworkKey network,
+            UdpSettings settings,
+            LinkListener listener,
+            Map<String, RequestHandler> topics)
             throws IOException {
         EventLoopGroup loop =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("mesh", true), NioIoHandler.newFactory());
@@ -108,6 +127,7 @@ public final class UdpMesh implements Link {
                     bound.cause());
         }
         UdpMesh mesh = new UdpMesh(loop, bound.channel(), identity, network, settings, listener);
+        topics.forEach(mesh::onRequest);
         mesh.run(() -> {
             incoming.mesh = mesh;
             mesh.core.setLocalAddresses(LocalAddresses.withPort(mesh.address()));
@@ -165,7 +185,7 @@ public final class UdpMesh implements Link {
 
     /** Asks a peer; the future fails if no answer comes in time, or the peer cannot be asked. */
     public CompletableFuture<byte[]> request(PeerId to, byte[] content, Duration timeout) {
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        CompletableFuture<byte[]> answer = pendingUntilClosed();
         boolean accepted = handOver(
                 content.length, () -> effects.await(core.request(now(), to, content, timeout.toNanos()), answer));
         if (!accepted) {
@@ -272,11 +292,19 @@ public final class UdpMesh implements Link {
     }
 
     private <T> CompletableFuture<T> look(Supplier<T> question) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+        CompletableFuture<T> answer = pendingUntilClosed();
         if (!run(() -> answer.complete(question.get()))) {
             answer.completeExceptionally(new IllegalStateException("the mesh is closed"));
         }
         return answer;
+    }
+
+    /** A future that fails at the latest when the mesh closes, because tasks queued behind the close are skipped. */
+    private <T> CompletableFuture<T> pendingUntilClosed() {
+        CompletableFuture<T> future = new CompletableFuture<>();
+        pending.add(future);
+        CompletableFuture<T> unused = future.whenComplete((result, failure) -> pending.remove(future));
+        return future;
     }
 
     private boolean handOver(int bytes, Runnable action) {
