@@ -37,6 +37,7 @@ record ModuleArrows(String root) {
                     "scenarios",
                     "scenarios",
                     List.of("protocol", "sim", "sim.network", "sim.agents", "sim.economics", "reports")),
+            new Module("mesh library", "mesh", List.of("protocol", "node")),
             new Module("node", "node", List.of("protocol")),
             new Module(
                     "command line",
