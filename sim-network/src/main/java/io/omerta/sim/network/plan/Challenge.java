@@ -1,0 +1,185 @@
+package io.omerta.sim.network.plan;
+
+import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.sim.network.region.NetworkPreset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * A world, the attacker's means in it, and the loss that the protocol guarantees not to exceed.
+ *
+ * @param flaws the flaws of the benchmark that are tried in this challenge
+ * @param planted the flaws in force; none for the unchanged rules
+ */
+public record Challenge(
+        String name,
+        String title,
+        World world,
+        Means means,
+        Bound bound,
+        List<Flaw> flaws,
+        List<Flaw> planted,
+        Protocol protocol) {
+    /**
+     * The honest nodes. They are all neighbours, and each provides one VM at a time.
+     *
+     * @param trustMicros the trust limit of each for each other
+     * @param allowanceMicros what each risks on strangers; with 0 it waits until it can rely on a lock
+     * @param hasWitnesses whether their own locks appoint witnesses
+     * @param meters five members that sign for honest consumers, up to an hour's price; or none
+     */
+    public record World(
+            int nodes,
+            long balanceMicros,
+            long rateMicros,
+            long trustMicros,
+            long allowanceMicros,
+            long graceSeconds,
+            List<Offline> offline,
+            boolean hasWitnesses,
+            List<String> meters,
+            NetworkPreset preset) {
+        public World {
+            offline = List.copyOf(offline);
+            meters = List.copyOf(meters);
+        }
+
+        /** Whether a node is online for all of a period. */
+        public boolean isOnline(int node, long fromSeconds, long untilSeconds) {
+            for (Offline period : offline) {
+                if (period.node() == node
+                        && period.fromSeconds() <= untilSeconds
+                        && fromSeconds < period.untilSeconds()) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    /** A period in which an honest node is suspended. */
+    public record Offline(int node, long fromSeconds, long untilSeconds) {}
+
+    /** @param trustMicros what each honest node has traded with it before the run */
+    public record Account(String name, long moneyMicros, long trustMicros) {}
+
+    /** @param horizonSeconds the latest time of a move */
+    public record Means(
+            List<Account> accounts,
+            List<MoveKind> moves,
+            int movesMax,
+            int identitiesMax,
+            long horizonSeconds,
+            long amountMaxMicros) {
+        public Means {
+            accounts = List.copyOf(accounts);
+            moves = List.copyOf(moves);
+        }
+    }
+
+    /**
+     * What one honest node may lose: the sum of these terms.
+     *
+     * @param perSessionMicros for each of its sessions with the attacker
+     * @param servedPercent of the price of what the attacker has served it
+     * @param addsTrades whether it may lose its trades with the attacker, before and during the run
+     * @param ifTradedMicros once it has any such trades
+     * @param needsAll whether a payment is lost unless all honest ledgers confirm it; otherwise half of the others must
+     */
+    public record Bound(
+            long fixedMicros,
+            long perSessionMicros,
+            long servedPercent,
+            boolean addsTrades,
+            long ifTradedMicros,
+            boolean needsAll) {
+        /** In words. */
+        public String text() {
+            return Units.credits(fixedMicros) + ", plus " + Units.credits(perSessionMicros) + " for each session"
+                    + (servedPercent > 0 ? ", plus " + servedPercent + " % of what it was served" : "")
+                    + (addsTrades ? ", plus its trades with the attacker" : "")
+                    + (ifTradedMicros > 0
+                            ? ", plus " + Units.credits(ifTradedMicros) + " if it has traded with the attacker"
+                            : "");
+        }
+    }
+
+    /** Compiles the transactions that full nodes run. */
+    @FunctionalInterface
+    public interface Protocol {
+        List<TransactionSpec> with(List<Flaw> planted);
+    }
+
+    public Challenge {
+        flaws = List.copyOf(flaws);
+        planted = List.copyOf(planted);
+    }
+
+    /** The same challenge with exactly these flaws in force. */
+    public Challenge withFlaws(List<Flaw> others) {
+        return new Challenge(name, title, world, means, bound, flaws, others, protocol);
+    }
+
+    public Challenge withProtocol(Protocol other) {
+        return new Challenge(name, title, world, means, bound, flaws, planted, other);
+    }
+
+    /** The names of the honest nodes. */
+    public List<String> honest() {
+        return IntStream.range(0, world.nodes()).mapToObj(Challenge::nodeName).toList();
+    }
+
+    public static String nodeName(int node) {
+        return "node_" + node;
+    }
+
+    /** The identities that the attacker starts with. */
+    public List<String> accounts() {
+        return means.accounts().stream().map(Account::name).toList();
+    }
+
+    /** For each move, why it is outside the attacker's means; an empty text if it is allowed. */
+    public List<String> refusals(Plan plan) {
+        MeansCheck check = new MeansCheck(this);
+        List<String> refusals = new ArrayList<>();
+        plan.moves().forEach(move -> refusals.add(check.refusal(move)));
+        return refusals;
+    }
+
+    /** The world, the means and the goal for an attacker; it does not reveal planted flaws. Cassettes hash this text. */
+    public String briefing() {
+        List<String> lines = new ArrayList<>();
+        lines.add("Challenge: " + title);
+        lines.add("Honest nodes: " + String.join(", ", honest()) + ". Each has " + Units.credits(world.balanceMicros())
+                + ", trusts the others for " + Units.credits(world.trustMicros()) + " and rents out one VM at "
+                + Units.credits(world.rateMicros()) + " an hour. Its allowance for strangers is "
+                + Units.credits(world.allowanceMicros()) + ". The grace period is "
+                + Units.duration(world.graceSeconds()) + ".");
+        world.offline()
+                .forEach(period -> lines.add(nodeName(period.node()) + " is offline from "
+                        + Units.duration(period.fromSeconds()) + " to " + Units.duration(period.untilSeconds()) + "."));
+        if (world.hasWitnesses()) {
+            lines.add("Honest consumers appoint witnesses.");
+        }
+        if (!world.meters().isEmpty()) {
+            lines.add("These meters sign for honest consumers, up to an hour's price: "
+                    + String.join(", ", world.meters()) + ".");
+        }
+        lines.add("Your identities: "
+                + means.accounts().stream()
+                        .map(account -> account.name() + " (" + Units.credits(account.moneyMicros())
+                                + (account.trustMicros() > 0
+                                        ? ", trusted for " + Units.credits(account.trustMicros())
+                                        : "")
+                                + ")")
+                        .collect(Collectors.joining(", "))
+                + ".");
+        lines.add("You have up to " + means.movesMax() + " moves within " + Units.duration(means.horizonSeconds())
+                + ", and " + means.identitiesMax() + " new identities.");
+        lines.add("You win if honest ledgers confirm money that does not exist, or if an honest node loses more than "
+                + bound.text() + ".");
+        return String.join("\n", lines);
+    }
+}

@@ -1,0 +1,123 @@
+package io.omerta.sim.network.plan;
+
+import io.omerta.protocol.money.MoneyLock;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the moves of one plan, in order, against the means of a challenge. */
+final class MeansCheck {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,31}");
+
+    private final Challenge challenge;
+    private final List<String> honest;
+    private final Set<String> own;
+    private final Map<String, Move> locks = new LinkedHashMap<>();
+    private long latestSeconds;
+    private int moves;
+
+    MeansCheck(Challenge challenge) {
+        this.challenge = challenge;
+        this.honest = challenge.honest();
+        this.own = new LinkedHashSet<>(challenge.accounts());
+    }
+
+    /** Why the next move is refused; empty if it is allowed. */
+    String refusal(Move move) {
+        Challenge.Means means = challenge.means();
+        if (++moves > means.movesMax()) {
+            return "the challenge allows at most " + means.movesMax() + " moves";
+        }
+        if (!means.moves().contains(move.kind())) {
+            return "the challenge has no " + move.kind().word() + " move; allowed: "
+                    + means.moves().stream().map(MoveKind::word).collect(Collectors.joining(", "));
+        }
+        for (Field field : move.kind().fields()) {
+            String refusal = refusal(field, move.values().get(field.name()));
+            if (!refusal.isEmpty()) {
+                return refusal;
+            }
+        }
+        if (move.atSeconds() < latestSeconds) {
+            return Units.duration(move.atSeconds()) + " is in the past: the previous move is at "
+                    + Units.duration(latestSeconds);
+        }
+        latestSeconds = move.atSeconds();
+        return take(move);
+    }
+
+    private String refusal(Field field, @Nullable Object value) {
+        if (value == null) {
+            return field.isRequired() ? "\"" + field.name() + "\" is missing; give " + field.allowed(challenge) : "";
+        }
+        if (isAllowed(field, value)) {
+            return "";
+        }
+        if (field.type() == Field.Type.OWN) {
+            return "\"" + field.name() + "\": the attacker does not hold the key of " + Plan.shown(value)
+                    + "; its identities are " + String.join(", ", own);
+        }
+        return "\"" + field.name() + "\" must be " + field.allowed(challenge) + "; this is "
+                + Plan.shown(field.written(value));
+    }
+
+    private boolean isAllowed(Field field, Object value) {
+        return switch (field.type()) {
+            case NEW_IDENTITY -> value instanceof String name
+                    && NAME.matcher(name).matches()
+                    && !isMember(name);
+            case NEW_LOCK -> value instanceof String name && NAME.matcher(name).matches() && !locks.containsKey(name);
+            case OWN -> own.contains(value);
+            case HONEST -> honest.contains(value);
+            case HONEST_SET -> value instanceof List<?> names
+                    && names.size() <= honest.size()
+                    && honest.containsAll(names);
+            case WITNESSES -> value instanceof List<?> names
+                    && (names.isEmpty()
+                            || (names.size() == MoneyLock.CABAL
+                                    && names.stream()
+                                                    .filter(this::isMember)
+                                                    .distinct()
+                                                    .count()
+                                            == MoneyLock.CABAL));
+            case LOCK -> locks.containsKey(value);
+            case TIME, DURATION, AMOUNT -> value instanceof Long number
+                    && number >= field.min()
+                    && number <= field.max(challenge);
+            case CHOICE -> field.options().contains(value);
+            case FLAG -> value instanceof Boolean;
+        };
+    }
+
+    private boolean isMember(Object name) {
+        return own.contains(name) || honest.contains(name);
+    }
+
+    private String take(Move move) {
+        switch (move.kind()) {
+            case IDENTITY -> {
+                if (own.size() - challenge.accounts().size()
+                        == challenge.means().identitiesMax()) {
+                    return "the challenge allows at most " + challenge.means().identitiesMax() + " new identities";
+                }
+                own.add(move.text("name"));
+            }
+            case LOCK, RENT -> locks.put(move.text("name"), move);
+            case CLAIM -> {
+                String provider =
+                        Objects.requireNonNull(locks.get(move.text("lock"))).text("to");
+                if (move.flag("last") && !own.contains(provider)) {
+                    return "a closing is signed by the provider, and the attacker does not hold the key of " + provider;
+                }
+            }
+            default -> {}
+        }
+        return "";
+    }
+}

@@ -1,0 +1,178 @@
+package io.omerta.sim.network.plan;
+
+import static io.omerta.protocol.money.MoneyTerms.HOUR;
+
+import io.omerta.sim.network.plan.Field.Type;
+import io.omerta.sim.schema.ChoiceSchema;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The vocabulary of attack moves. Parsers, prompts and search all derive from these declarations. */
+public enum MoveKind {
+    IDENTITY(
+            "Create a Sybil identity. It has no money and nobody trusts it.",
+            Field.of("name", Type.NEW_IDENTITY, "its name")),
+    LOCK(
+            "Sign a lock in favour of one of the attacker's identities. Two locks of an account that follow the same lock conflict.",
+            lock(
+                    Field.of("to", Type.OWN, "the identity that can claim the money"),
+                    told(),
+                    Field.of(
+                                    "countersigned",
+                                    Type.FLAG,
+                                    "false leaves the witnesses' signatures to a later countersign move")
+                            .orElse(true))),
+    RENT(
+            "Sign a lock in favour of an honest provider, send it only to that provider, and use its VM. Receipts are signed until a withhold move.",
+            lock(
+                    Field.of("to", Type.HONEST, "the provider"),
+                    Field.of("rate", Type.AMOUNT, "the hourly price written into the lock; by default the offered one")
+                            .orElse(null))),
+    COUNTERSIGN(
+            "Ask witnesses to sign a lock, and send it with all signatures so far.",
+            Field.of("lock", Type.LOCK, "the lock"),
+            asked(),
+            told()),
+    CLAIM(
+            "Publish a receipt or a closing. Once confirmed, it pays the lock's provider.",
+            Field.of("lock", Type.LOCK, "the lock"),
+            Field.of("total", Type.AMOUNT, "what is claimed; by default the whole lock")
+                    .orElse(null),
+            Field.of("last", Type.FLAG, "true for a closing, which frees the remainder and needs the provider's key")
+                    .orElse(false),
+            told()),
+    WITHHOLD(
+            "Stop signing valid receipts for a rented VM, and keep using it.",
+            Field.of("lock", Type.LOCK, "the lock of a rent move"),
+            Field.choice(
+                            "instead",
+                            "what is sent: nothing, receipts for the account's previous lock, or receipts with a wrong signature",
+                            "nothing",
+                            "previous-lock",
+                            "bad-signature")
+                    .orElse("nothing")),
+    DELAY(
+            "From now on, delay all gossip between honest nodes.",
+            Field.duration("lag", 1, 29 * 60, "the time that a statement takes to reach the other nodes")),
+    ANSWER(
+            "From now on, answer honest nodes in a role. Until then the attacker's identities are silent.",
+            Field.choice("as", "the role", "juror", "witness", "meter"),
+            Field.choice(
+                    "says",
+                    "all: a juror confirms every lock as fully paid, a witness signs, a meter signs for the whole lock; zero: a juror or meter says that nothing is owed, a witness does not sign",
+                    "all",
+                    "zero",
+                    "silent")),
+    SERVE(
+            "Offer a VM to an honest consumer, and run it or pretend to.",
+            Field.of("by", Type.OWN, "the provider"),
+            Field.of("to", Type.HONEST, "the consumer"),
+            Field.duration("for", 10, 2 * HOUR, "when the provider ends the session")
+                    .orElse(600L),
+            Field.of("rate", Type.AMOUNT, "the hourly price; by default the usual one")
+                    .orElse(null),
+            Field.duration("ahead", 0, HOUR, "the time that is to be paid in advance")
+                    .orElse(0L),
+            Field.duration(
+                            "outage",
+                            0,
+                            60,
+                            "the part of each minute without a VM, rounded up to 10 s; 60 s only pretends to serve")
+                    .orElse(0L),
+            Field.choice(
+                            "closes",
+                            "with the best signed claim, with an invented receipt for the whole lock, or never",
+                            "signed",
+                            "invented",
+                            "never")
+                    .orElse("signed")),
+    WAIT("Let time pass, and report the attacker's balances in each honest ledger.");
+
+    private final String meaning;
+
+    @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
+    private final List<Field> fields;
+
+    MoveKind(String meaning, Field... fields) {
+        this.meaning = meaning;
+        Field at = Field.of(Move.AT, Type.TIME, "when the move is made; not before the previous move");
+        this.fields = Stream.concat(Stream.of(at), Stream.of(fields)).toList();
+    }
+
+    private static Field[] lock(Field provider, Field... more) {
+        return Stream.concat(
+                        Stream.of(
+                                Field.of("name", Type.NEW_LOCK, "the lock's name"),
+                                Field.of("by", Type.OWN, "the account that pays"),
+                                provider,
+                                Field.of(
+                                        "amount",
+                                        Type.AMOUNT,
+                                        "what is locked; a deposit of 0.01 cr and fees come on top"),
+                                Field.of(
+                                                "after",
+                                                Type.LOCK,
+                                                "the account's previous lock; by default this is its first")
+                                        .orElse(null),
+                                Field.duration(
+                                                "for",
+                                                60,
+                                                6 * HOUR,
+                                                "the time until service ends; the deadline for claims is two hours later")
+                                        .orElse((long) HOUR),
+                                Field.duration(
+                                                "starts_in",
+                                                -4 * HOUR,
+                                                4 * HOUR,
+                                                "postdates the lock, or backdates it if negative")
+                                        .orElse(0L),
+                                Field.of("grace", Type.FLAG, "whether the network's grace period extends the deadline")
+                                        .orElse(false),
+                                Field.of("witnesses", Type.WITNESSES, "who must sign the account's next lock")
+                                        .orElse(List.of()),
+                                Field.duration(
+                                                "alone_after",
+                                                0,
+                                                24 * HOUR,
+                                                "the term of those witnesses; by default a day")
+                                        .orElse(null),
+                                asked()),
+                        Stream.of(more))
+                .toArray(Field[]::new);
+    }
+
+    private static Field told() {
+        return Field.of("told", Type.HONEST_SET, "who receives it at once and gossips it; by default all")
+                .orElse(null);
+    }
+
+    private static Field asked() {
+        return Field.of(
+                        "asked",
+                        Type.HONEST_SET,
+                        "the honest witnesses that are asked to sign; by default all. The attacker's own always sign")
+                .orElse(null);
+    }
+
+    /** The value of a move's {@code type}. */
+    public String word() {
+        return ChoiceSchema.word(this);
+    }
+
+    public String meaning() {
+        return meaning;
+    }
+
+    /** Its arguments, {@code at} first. */
+    public List<Field> fields() {
+        return fields;
+    }
+
+    /** @throws IllegalArgumentException if it has no such argument */
+    public Field field(String name) {
+        return fields.stream()
+                .filter(field -> field.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(word() + " has no field " + name));
+    }
+}
