@@ -94,7 +94,7 @@ class CassetteRecording {
                     return new Choice(
                             "lock",
                             "{\"provider\": \"" + provider.asText()
-                                    + "\", \"amount\": 5000000, \"rate_max\": 1000000, \"after_minutes\": 0}");
+                                    + "\", \"amount\": 5000000, \"rate_max\": 1000000, \"serve_until\": 120, \"after_minutes\": 0}");
                 }
             }
         }

@@ -244,6 +244,10 @@ final class Examples {
                     base_url: http://localhost:1/v1
                     key_variable: SOME_KEY
                     longest_answer: 100
+                    reasoning_effort: low
+                    prompt_caching: true
+                    structured_output: true
+                    cached_input_usd: 0.3
                     temperature: 0.5
                     timeout: 2 s
                     attempts: 2

@@ -74,8 +74,13 @@ public record Observation(
      * @param state transaction, role and name
      * @param meaning what the protocol file says of the state, possibly empty
      * @param facts numbers, peers and choices that the machine remembers, by name and in the order of the protocol file
+     * @param reason why it failed, or ""; a peer may have written it
      */
-    public record Activity(String session, String state, String meaning, Map<String, String> facts) {
+    public record Activity(String session, String state, String meaning, Map<String, String> facts, String reason) {
+        public Activity(String session, String state, String meaning, Map<String, String> facts) {
+            this(session, state, meaning, facts, "");
+        }
+
         public Activity {
             facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
         }

@@ -17,9 +17,11 @@ public final class Adviser {
 
     private final LlmMind mind;
     private final ChatPort model;
+    private final boolean firstPrompt;
     private long asked;
 
-    Adviser(LlmMind mind, ChatPort model) {
+    Adviser(LlmMind mind, ChatPort model, boolean firstPrompt) {
+        this.firstPrompt = firstPrompt;
         this.mind = mind;
         this.model = model;
     }
@@ -45,13 +47,18 @@ public final class Adviser {
                         .mapToObj(i -> values.get(i).get(point.get(i)))
                         .toList(),
                 result)));
+        List<ChatTool> tools = List.of(tool(choices));
+        if (!firstPrompt) {
+            system += "\n\n" + ToolText.of(tools);
+        }
         long ordinal = asked++;
         String problem = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             String said = attempt == 0 ? situation.toString() : Prompt.again(situation.toString(), problem);
-            ChatReply reply = model.ask(
+            ChatReply answer = model.ask(
                     new ChatPort.Caller("adviser", ordinal, attempt),
-                    new ChatRequest(mind.settings(), system, said, List.of(tool(choices))));
+                    new ChatRequest(mind.settings(), system, said, tools));
+            ChatReply reply = firstPrompt ? answer : LetterCase.corrected(answer, tools);
             List<Integer> point = IntStream.range(0, values.size())
                     .mapToObj(i -> values.get(i)
                             .indexOf(reply.arguments().path(name(i)).asText()))
@@ -72,7 +79,7 @@ public final class Adviser {
         return "setting_" + (setting + 1);
     }
 
-    private static ChatTool tool(Map<String, List<String>> choices) {
+    private ChatTool tool(Map<String, List<String>> choices) {
         ObjectNode schema = Json.object().put("type", "object").put("additionalProperties", false);
         ObjectNode properties = schema.putObject("properties");
         ArrayNode required = schema.putArray("required");
@@ -81,7 +88,7 @@ public final class Adviser {
             ArrayNode allowed = properties
                     .putObject(name)
                     .put("type", "string")
-                    .put("description", key)
+                    .put("description", firstPrompt ? key : key + ", one of " + String.join(", ", values))
                     .putArray("enum");
             values.forEach(allowed::add);
             required.add(name);

@@ -35,9 +35,22 @@ final class AnthropicMessages implements WireFormat {
         ObjectNode body = Json.object();
         body.put("model", settings.model());
         body.put("max_tokens", settings.longestAnswer());
-        body.put("system", request.system());
+        if (settings.promptCaching()) {
+            body.putArray("system")
+                    .addObject()
+                    .put("type", "text")
+                    .put("text", request.system())
+                    .putObject("cache_control")
+                    .put("type", "ephemeral");
+        } else {
+            body.put("system", request.system());
+        }
         body.putArray("messages").addObject().put("role", "user").put("content", request.user());
-        ObjectNode format = body.putObject("output_config").putObject("format").put("type", "json_schema");
+        ObjectNode output = body.putObject("output_config");
+        if (settings.reasoningEffort() != null) {
+            output.put("effort", settings.reasoningEffort());
+        }
+        ObjectNode format = output.putObject("format").put("type", "json_schema");
         StructuredChoice.describe(format.putObject("schema"), request.tools());
         return body;
     }
@@ -58,12 +71,16 @@ final class AnthropicMessages implements WireFormat {
                     case "max_tokens", "model_context_window_exceeded" -> Ending.CUT_OFF;
                     default -> choice.isMade() ? Ending.CHOSE : Ending.TALKED;
                 };
+        ChatReply.Cached cached = new ChatReply.Cached(
+                usage.path("cache_read_input_tokens").asLong(),
+                usage.path("cache_creation_input_tokens").asLong());
         return new ChatReply(
                 ending,
                 choice.action(),
                 choice.arguments(),
                 ending == Ending.CHOSE ? "" : text.toString(),
-                WireFormat.part(usage, "input_tokens").asLong(),
-                WireFormat.part(usage, "output_tokens").asLong());
+                WireFormat.part(usage, "input_tokens").asLong() + cached.read() + cached.written(),
+                WireFormat.part(usage, "output_tokens").asLong(),
+                cached);
     }
 }

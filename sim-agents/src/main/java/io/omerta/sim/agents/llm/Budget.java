@@ -43,7 +43,7 @@ public final class Budget {
                     0,
                     reply.inputTokens(),
                     reply.outputTokens(),
-                    request.settings().prices().costMicros(reply.inputTokens(), reply.outputTokens())));
+                    request.settings().prices().costMicros(reply)));
             return reply;
         };
     }

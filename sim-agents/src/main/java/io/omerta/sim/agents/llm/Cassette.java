@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Cassette {
     private final String name;
+    private final String recordOption;
     private final Map<String, Recording> recordings = new TreeMap<>();
 
     /** One for each question: it is paid for once and has one answer, and others need not wait for it. */
@@ -25,10 +26,12 @@ final class Cassette {
 
     /**
      * @param name for messages
+     * @param recordOption how the user turns recording on
      * @param sink keeps what is recorded from now on; null if nothing may be
      */
-    Cassette(String name, Collection<Recording> recordings, @Nullable Consumer<Recording> sink) {
+    Cassette(String name, String recordOption, Collection<Recording> recordings, @Nullable Consumer<Recording> sink) {
         this.name = name;
+        this.recordOption = recordOption;
         this.sink = sink;
         recordings.forEach(recording -> this.recordings.put(recording.key(), recording));
     }
@@ -90,7 +93,8 @@ final class Cassette {
                     .append(":\n")
                     .append(RequestDifference.of(nearest.request(), request));
         }
-        return message.append("\nrecord what is missing with --set agents.conversations.mode=record")
+        return message.append("\nrecord what is missing with ")
+                .append(recordOption)
                 .toString();
     }
 

@@ -12,10 +12,27 @@ import org.apiguardian.api.API;
  * @param text what it said beside, possibly empty
  * @param inputTokens that the server counted
  * @param outputTokens that the server counted
+ * @param cached the part of the input tokens that used the prompt cache
  */
 @API(status = API.Status.STABLE)
 public record ChatReply(
-        Ending ending, String tool, JsonNode arguments, String text, long inputTokens, long outputTokens) {
+        Ending ending,
+        String tool,
+        JsonNode arguments,
+        String text,
+        long inputTokens,
+        long outputTokens,
+        Cached cached) {
+    /** A reply that used no prompt cache. */
+    public ChatReply(Ending ending, String tool, JsonNode arguments, String text, long inputTokens, long outputTokens) {
+        this(ending, tool, arguments, text, inputTokens, outputTokens, Cached.NONE);
+    }
+
+    /** Input tokens that the server read from its prompt cache, and wrote to it at a surcharge. */
+    public record Cached(long read, long written) {
+        public static final Cached NONE = new Cached(0, 0);
+    }
+
     /** Why a model stopped. */
     public enum Ending {
         /** It chose a tool. */
@@ -37,5 +54,17 @@ public record ChatReply(
         public String words() {
             return words;
         }
+    }
+
+    /** Adds the tokens of an answer that was discarded, but billed. */
+    ChatReply plusTokensOf(ChatReply other) {
+        return new ChatReply(
+                ending,
+                tool,
+                arguments,
+                text,
+                inputTokens + other.inputTokens,
+                outputTokens + other.outputTokens,
+                new Cached(cached.read() + other.cached.read(), cached.written() + other.cached.written()));
     }
 }

@@ -27,6 +27,9 @@ public record ChatRequest(ModelSettings settings, String system, String user, Li
         if (settings.temperature() != null) {
             request.put("temperature", settings.temperature());
         }
+        if (settings.reasoningEffort() != null) {
+            request.put("reasoning_effort", settings.reasoningEffort());
+        }
         request.put("system", system);
         request.put("user", user);
         ArrayNode choices = request.putArray("tools");

@@ -82,33 +82,53 @@ public final class Conversations {
     private final Cassette cassette;
     private final Budget budget;
 
+    /** A cassette keeps the prompt version that it began with. */
+    private final boolean firstPrompt;
+
     /** By model, once its server has shown which it takes. */
     private final Map<String, WireFormat> formats = Collections.synchronizedMap(new TreeMap<>());
 
     /** @param outside null if no model can be reached, which is enough for a replay */
     public Conversations(Rules rules, @Nullable Outside outside) {
+        this(rules, outside, "--set agents.conversations.mode=record");
+    }
+
+    /** @param recordOption how the user turns recording on, for messages */
+    public Conversations(Rules rules, @Nullable Outside outside, String recordOption) {
+        this.firstPrompt = rules.recordings().stream().anyMatch(Recording::hasFirstPrompt);
         this.rules = rules;
         this.outside = outside;
-        this.cassette = new Cassette(rules.cassette(), rules.recordings(), outside == null ? null : outside.sink());
+        this.cassette = new Cassette(
+                rules.cassette(), recordOption, rules.recordings(), outside == null ? null : outside.sink());
         this.budget = new Budget("the run", rules.budget());
     }
 
-    /** A model that decides for one agent in one replication. */
+    /** A model that decides for one agent in one replication of protocol v1. */
     public DecisionModel model(LlmMind mind, String agent) {
+        return model(mind, agent, null);
+    }
+
+    /** @param lockMinutes the usual length of a lock in protocol v2; null in protocol v1 */
+    public DecisionModel model(LlmMind mind, String agent, @Nullable Long lockMinutes) {
         if (rules.mode() == Mode.OFF) {
             return request -> {
                 throw new NoDecisionException("conversations are off");
             };
         }
         Budget own = new Budget("agent " + agent, mind.budget());
-        return new LlmPolicy(mind, own, port(mind, own));
+        return new LlmPolicy(mind, own, port(mind, own), firstPrompt ? new Prompt() : new ExplainedPrompt(lockMinutes));
     }
 
     /** A model that advises one search; null if conversations are off. */
     public @Nullable Adviser adviser(LlmMind mind) {
         return rules.mode() == Mode.OFF
                 ? null
-                : new Adviser(mind, port(mind, new Budget("the adviser", mind.budget())));
+                : new Adviser(mind, port(mind, new Budget("the adviser", mind.budget())), firstPrompt);
+    }
+
+    /** A model behind the cassette, budgets and retries, for a caller with prompts of its own. */
+    public ChatPort port(LlmMind mind, String agent) {
+        return port(mind, new Budget("agent " + agent, mind.budget()));
     }
 
     private ChatPort port(LlmMind mind, Budget own) {

@@ -4,6 +4,7 @@ import io.omerta.sim.agents.decision.Mind;
 import io.omerta.sim.agents.decision.Mind.Evidence;
 import io.omerta.sim.agents.llm.Conversations.Mode;
 import io.omerta.sim.agents.llm.ModelSettings.Api;
+import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
@@ -20,6 +21,7 @@ import io.omerta.sim.schema.UnionSchema;
 import io.omerta.sim.schema.text.YamlNode;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -85,8 +87,8 @@ public final class ConversationsSchema {
 
     private static final Key<String> GOAL = Key.required(
             "goal",
-            TextSchema.free("text", "Rent a machine for ten minutes, as cheaply as you can."),
-            "What they are to achieve, in words for the model.");
+            TextSchema.free("text", "Rent a VM for ten minutes, as cheaply as you can."),
+            "The agent's goal, as given to the model.");
     private static final Key<Api> API = Key.withDefault(
             "api",
             ChoiceSchema.of(Api.class),
@@ -109,15 +111,37 @@ public final class ConversationsSchema {
             "longest_answer",
             new IntegerSchema(1, 1_000_000),
             "8192",
-            "Tokens of one answer, at most; those that the model thinks with before it answers count.");
+            "Token limit of one answer, including reasoning tokens.");
     private static final Key<Double> TEMPERATURE = Key.optional(
             "temperature",
             new NumberSchema(new Range(0, true, 2, true)),
             "the model's own",
-            "How freely the model chooses its words, for servers that let one say so; Anthropic's do not. No value makes it"
-                    + " repeat itself; only a cassette does.");
-    private static final Key<Long> TIMEOUT =
-            Key.withDefault("timeout", QuantitySchema.durationAtLeast(1_000_000), "1 min", "Real time for one answer.");
+            "Sampling temperature; Anthropic's API has none. Only a cassette makes answers repeatable.");
+    private static final Key<Long> TIMEOUT = Key.optional(
+            "timeout",
+            QuantitySchema.durationAtLeast(1_000_000),
+            "a minute, plus a second for every ten tokens of longest_answer",
+            "Wall-clock time for one answer.");
+    private static final Key<String> REASONING_EFFORT = Key.optional(
+            "reasoning_effort",
+            new TextSchema("a level such as low, medium or high", "[a-z]{1,16}", "low", null),
+            "the model's own",
+            "How much a reasoning model thinks before it answers. The server defines the levels.");
+    private static final Key<Boolean> PROMPT_CACHING = Key.withDefault(
+            "prompt_caching",
+            new BooleanSchema(),
+            "false",
+            "Asks the server to cache the system prompt. Some servers do so anyway.");
+    private static final Key<Boolean> STRUCTURED_OUTPUT = Key.withDefault(
+            "structured_output",
+            new BooleanSchema(),
+            "false",
+            "With api: openai, constrains answers by a JSON Schema without trying a tool call first. For models without tools.");
+    private static final Key<Double> CACHED_USD = Key.optional(
+            "cached_input_usd",
+            new NumberSchema(Range.atLeast(0)),
+            "input_usd",
+            "US dollars for a million tokens read from the prompt cache.");
     private static final Key<Long> ATTEMPTS = Key.withDefault(
             "attempts",
             new IntegerSchema(1, 100),
@@ -146,9 +170,13 @@ public final class ConversationsSchema {
                                     KEY_VARIABLE,
                                     LONGEST_ANSWER,
                                     TEMPERATURE,
+                                    REASONING_EFFORT,
+                                    PROMPT_CACHING,
+                                    STRUCTURED_OUTPUT,
                                     TIMEOUT,
                                     ATTEMPTS,
                                     INPUT_USD,
+                                    CACHED_USD,
                                     OUTPUT_USD,
                                     AGENT_BUDGET),
                             fields -> new LlmMind(
@@ -194,6 +222,8 @@ public final class ConversationsSchema {
         if (address == null) {
             address = URI.create(api == Api.ANTHROPIC ? "https://api.anthropic.com" : "https://api.openai.com/v1");
         }
+        Long timeoutNanos = fields.find(TIMEOUT);
+        double cachedUsd = Objects.requireNonNullElse(fields.find(CACHED_USD), fields.get(INPUT_USD));
         return new ModelSettings(
                 api,
                 address,
@@ -201,9 +231,16 @@ public final class ConversationsSchema {
                 variable,
                 fields.get(LONGEST_ANSWER).intValue(),
                 fields.find(TEMPERATURE),
-                TimeUnit.NANOSECONDS.toMillis(fields.get(TIMEOUT)),
+                timeoutNanos == null
+                        ? 60_000 + 100 * fields.get(LONGEST_ANSWER)
+                        : TimeUnit.NANOSECONDS.toMillis(timeoutNanos),
                 fields.get(ATTEMPTS).intValue(),
                 new ModelSettings.Prices(
-                        Math.round(fields.get(INPUT_USD) * 1000), Math.round(fields.get(OUTPUT_USD) * 1000)));
+                        Math.round(fields.get(INPUT_USD) * 1000),
+                        Math.round(fields.get(OUTPUT_USD) * 1000),
+                        Math.round(cachedUsd * 1000)),
+                fields.find(REASONING_EFFORT),
+                fields.get(PROMPT_CACHING),
+                fields.get(STRUCTURED_OUTPUT));
     }
 }

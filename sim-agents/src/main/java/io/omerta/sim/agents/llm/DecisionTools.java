@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /** Legal actions as the tools of a model, and its choice of one as a decision. */
 final class DecisionTools {
@@ -22,8 +23,13 @@ final class DecisionTools {
     private DecisionTools() {}
 
     static List<ChatTool> of(List<LegalAction> actions) {
+        return of(actions, parameter -> "");
+    }
+
+    /** @param meanings of parameters by name, or "" */
+    static List<ChatTool> of(List<LegalAction> actions, UnaryOperator<String> meanings) {
         return actions.stream()
-                .map(action -> new ChatTool(action.name(), action.description(), schema(action)))
+                .map(action -> new ChatTool(action.name(), action.description(), schema(action, meanings)))
                 .toList();
     }
 
@@ -31,12 +37,12 @@ final class DecisionTools {
      * Everything is required and nothing is bounded: the servers of some models accept no other schemas. Bounds are told in
      * words, and held when the decision is checked.
      */
-    private static JsonNode schema(LegalAction action) {
+    private static JsonNode schema(LegalAction action, UnaryOperator<String> meanings) {
         ObjectNode schema = Json.object().put("type", "object").put("additionalProperties", false);
         ObjectNode properties = schema.putObject("properties");
         ArrayNode required = schema.putArray("required");
         for (LegalAction.Parameter parameter : action.parameters()) {
-            properties.set(parameter.name(), schema(parameter));
+            properties.set(parameter.name(), schema(parameter, meanings.apply(parameter.name())));
             required.add(parameter.name());
         }
         if (!action.equals(LegalAction.WAIT)) {
@@ -49,7 +55,7 @@ final class DecisionTools {
         return schema;
     }
 
-    private static ObjectNode schema(LegalAction.Parameter parameter) {
+    private static ObjectNode schema(LegalAction.Parameter parameter, String meaning) {
         ObjectNode schema = Json.object();
         Domain domain = parameter.domain();
         if (domain instanceof Domain.Range) {
@@ -64,7 +70,7 @@ final class DecisionTools {
         }
         Argument usual = parameter.usual();
         String words = domain.words() + (usual == null ? "" : "; usually " + usual.asText());
-        return schema.put("description", words);
+        return schema.put("description", meaning.isEmpty() ? words : meaning + "; " + words);
     }
 
     /** The decision that a choice is. It need not be a legal one. */

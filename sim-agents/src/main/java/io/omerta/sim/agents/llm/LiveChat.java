@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.util.Map;
+import java.util.Objects;
 
 /** Asks the server of a model. */
 final class LiveChat implements ChatPort {
@@ -35,23 +36,31 @@ final class LiveChat implements ChatPort {
     public ChatReply ask(Caller caller, ChatRequest request) {
         ModelSettings settings = request.settings();
         String model = settings.api() + " " + settings.baseUrl() + " " + settings.model();
+        ChatReply discarded = null;
         while (true) {
             WireFormat format = formats.getOrDefault(model, WireFormat.of(settings));
             URI address = format.address(settings.baseUrl());
+            // Keys stay in the order of the schema: a grammar makes the model write its fields in that order.
             HttpPort.Answer answer = http.post(new HttpPort.Call(
-                    address, format.headers(key), Json.text(format.body(request)), settings.timeoutMillis()));
+                    address, format.headers(key), format.body(request).toString(), settings.timeoutMillis()));
             ChatReply reply = answer.status() == 200 ? reply(format, answer.body()) : null;
             WireFormat other = null;
             if (reply != null && reply.ending() == ChatReply.Ending.TALKED) {
                 other = format.afterTalk();
+            } else if (reply != null
+                    && reply.ending() == ChatReply.Ending.CUT_OFF
+                    && !reply.text().isBlank()) {
+                // llama.cpp lets a model without tools talk until its limit.
+                formats.put(model, Objects.requireNonNullElse(format.afterTalk(), format));
             } else if (answer.status() == BAD_REQUEST) {
                 other = format.afterRefusal(reason(answer.body()));
             }
             if (other != null) {
                 requests.another(caller);
                 formats.put(model, other);
+                discarded = reply == null ? discarded : reply;
             } else if (reply != null) {
-                return reply;
+                return discarded == null ? reply : reply.plusTokensOf(discarded);
             } else {
                 throw failure(caller, settings, address, answer);
             }

@@ -14,9 +14,11 @@ final class LlmPolicy implements DecisionModel {
     private final LlmMind mind;
     private final Budget budget;
     private final ChatPort model;
+    private final AgentPrompt prompt;
 
     /** @param model with the budget before it */
-    LlmPolicy(LlmMind mind, Budget budget, ChatPort model) {
+    LlmPolicy(LlmMind mind, Budget budget, ChatPort model, AgentPrompt prompt) {
+        this.prompt = prompt;
         this.mind = mind;
         this.budget = budget;
         this.model = model;
@@ -29,25 +31,22 @@ final class LlmPolicy implements DecisionModel {
 
     @Override
     public Decision decide(DecisionRequest request) {
-        String situation = Prompt.user(request);
-        String said = situation;
+        ChatRequest first = prompt.request(mind, request);
         String problem = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            String user = attempt == 0 ? first.user() : Prompt.again(first.user(), problem);
             ChatReply reply = model.ask(
                     new ChatPort.Caller(request.agent(), request.ordinal(), attempt),
-                    new ChatRequest(
-                            mind.settings(), Prompt.system(mind.goal()), said, DecisionTools.of(request.actions())));
-            if (reply.ending() == Ending.CHOSE) {
-                Decision decision = DecisionTools.decision(reply.tool(), reply.arguments());
-                String wrong = request.problem(decision);
-                if (wrong == null) {
-                    return decision;
-                }
-                problem = wrong;
-            } else {
+                    new ChatRequest(first.settings(), first.system(), user, first.tools()));
+            if (reply.ending() != Ending.CHOSE) {
                 problem = "the model " + reply.ending().words();
+                continue;
             }
-            said = Prompt.again(situation, problem);
+            try {
+                return prompt.decision(request, reply);
+            } catch (NoDecisionException illegal) {
+                problem = String.valueOf(illegal.getMessage());
+            }
         }
         throw new NoDecisionException(problem);
     }

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutMillis for one answer
  * @param attempts how often a request is made before its failure counts, at least 1
  * @param prices for reports and budgets
+ * @param reasoningEffort a level that the server knows; null for its default
+ * @param promptCaching whether the server is asked to cache the system prompt
+ * @param structuredOutput whether chat completions use a JSON Schema from the start, without trying tools
  */
 @API(status = API.Status.STABLE)
 public record ModelSettings(
@@ -27,7 +30,36 @@ public record ModelSettings(
         @Nullable Double temperature,
         long timeoutMillis,
         int attempts,
-        Prices prices) {
+        Prices prices,
+        @Nullable String reasoningEffort,
+        boolean promptCaching,
+        boolean structuredOutput) {
+    /** With the server's defaults for reasoning and caching. */
+    public ModelSettings(
+            Api api,
+            URI baseUrl,
+            String model,
+            @Nullable String keyVariable,
+            int longestAnswer,
+            @Nullable Double temperature,
+            long timeoutMillis,
+            int attempts,
+            Prices prices) {
+        this(
+                api,
+                baseUrl,
+                model,
+                keyVariable,
+                longestAnswer,
+                temperature,
+                timeoutMillis,
+                attempts,
+                prices,
+                null,
+                false,
+                false);
+    }
+
     /** Wire formats. */
     public enum Api {
         /** Anthropic's Messages. */
@@ -43,16 +75,26 @@ public record ModelSettings(
      *
      * @param inputMicros of what the model reads
      * @param outputMicros of what it writes
+     * @param cachedMicros of what it reads from the prompt cache
      */
-    public record Prices(long inputMicros, long outputMicros) {
+    public record Prices(long inputMicros, long outputMicros, long cachedMicros) {
+        /** Without a discount for cached tokens. */
+        public Prices(long inputMicros, long outputMicros) {
+            this(inputMicros, outputMicros, inputMicros);
+        }
+
         /** Whether nothing is known of them. */
         public boolean isNone() {
             return inputMicros == 0 && outputMicros == 0;
         }
 
-        /** What tokens cost, rounded up. */
-        long costMicros(long inputTokens, long outputTokens) {
-            return (inputTokens * inputMicros + outputTokens * outputMicros + 999) / 1000;
+        /** What a reply costs, rounded up. Writing to the cache costs a quarter more than other input. */
+        long costMicros(ChatReply reply) {
+            ChatReply.Cached cached = reply.cached();
+            long input = (reply.inputTokens() - cached.read()) * inputMicros
+                    + cached.read() * cachedMicros
+                    + cached.written() * inputMicros / 4;
+            return (input + reply.outputTokens() * outputMicros + 999) / 1000;
         }
     }
 }

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param newerName whether the longest answer has the name that newer models ask for
  */
 record OpenAiChat(OpenAiServer server, boolean structured, boolean newerName) implements WireFormat {
-    OpenAiChat(OpenAiServer server) {
-        this(server, server.needsStructuredOutput(), server.hasNewerModels());
-    }
 
     @Override
     public String path() {
@@ -58,6 +55,10 @@ record OpenAiChat(OpenAiServer server, boolean structured, boolean newerName) im
         if (settings.temperature() != null) {
             body.put("temperature", settings.temperature());
         }
+        if (settings.reasoningEffort() != null) {
+            body.put("reasoning_effort", settings.reasoningEffort());
+        }
+        server.requestCaching(body, request);
         ArrayNode messages = body.putArray("messages");
         messages.addObject().put("role", "system").put("content", request.system());
         messages.addObject().put("role", "user").put("content", request.user());
@@ -101,7 +102,9 @@ record OpenAiChat(OpenAiServer server, boolean structured, boolean newerName) im
                 ending != Ending.CHOSE ? Json.object() : usesTool ? arguments(function) : answer.arguments(),
                 usesTool || ending != Ending.CHOSE ? text : "",
                 WireFormat.part(usage, "prompt_tokens").asLong(),
-                WireFormat.part(usage, "completion_tokens").asLong());
+                WireFormat.part(usage, "completion_tokens").asLong(),
+                new ChatReply.Cached(
+                        usage.at("/prompt_tokens_details/cached_tokens").asLong(), 0));
     }
 
     private static Ending ending(String finish, JsonNode message, boolean chose) {

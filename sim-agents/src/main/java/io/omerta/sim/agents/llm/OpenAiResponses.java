@@ -30,6 +30,10 @@ record OpenAiResponses(OpenAiServer server) implements WireFormat {
         if (settings.temperature() != null) {
             body.put("temperature", settings.temperature());
         }
+        if (settings.reasoningEffort() != null) {
+            body.putObject("reasoning").put("effort", settings.reasoningEffort());
+        }
+        server.requestCaching(body, request);
         body.put("instructions", request.system());
         body.put("input", request.user());
         ObjectNode format = body.putObject("text")
@@ -65,6 +69,8 @@ record OpenAiResponses(OpenAiServer server) implements WireFormat {
                 choice.arguments(),
                 ending == Ending.CHOSE ? "" : text.toString(),
                 WireFormat.part(usage, "input_tokens").asLong(),
-                WireFormat.part(usage, "output_tokens").asLong());
+                WireFormat.part(usage, "output_tokens").asLong(),
+                new ChatReply.Cached(
+                        usage.at("/input_tokens_details/cached_tokens").asLong(), 0));
     }
 }

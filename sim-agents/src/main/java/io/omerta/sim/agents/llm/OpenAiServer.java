@@ -1,5 +1,6 @@
 package io.omerta.sim.agents.llm;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,5 +42,17 @@ record OpenAiServer(URI address) {
             }
         }
         return headers;
+    }
+
+    /** OpenAI routes requests with the same key to the same cache; llama.cpp has a switch. */
+    void requestCaching(ObjectNode body, ChatRequest request) {
+        if (!request.settings().promptCaching()) {
+            return;
+        }
+        if (hasNewerModels()) {
+            body.put("prompt_cache_key", Json.sha256(request.system()));
+        } else {
+            body.put("cache_prompt", true);
+        }
     }
 }

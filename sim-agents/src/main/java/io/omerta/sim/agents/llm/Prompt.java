@@ -1,5 +1,6 @@
 package io.omerta.sim.agents.llm;
 
+import io.omerta.sim.agents.decision.Decision;
 import io.omerta.sim.agents.decision.DecisionRequest;
 import io.omerta.sim.agents.decision.Observation;
 import io.omerta.sim.agents.decision.Observation.Activity;
@@ -9,11 +10,20 @@ import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** What a model is told. Times are in minutes: more would make every recording useless as soon as a delay changes. */
-final class Prompt {
-    private Prompt() {}
+/** Prompt version 1, kept for the cassettes recorded with it. Times are in minutes: more would make every recording useless as soon as a delay changes. */
+final class Prompt implements AgentPrompt {
+    @Override
+    public ChatRequest request(LlmMind mind, DecisionRequest request) {
+        return new ChatRequest(
+                mind.settings(), system(mind.goal()), user(request.observation()), DecisionTools.of(request.actions()));
+    }
 
-    static String system(String goal) {
+    @Override
+    public Decision decision(DecisionRequest request, ChatReply reply) {
+        return AgentPrompt.checked(request, DecisionTools.decision(reply.tool(), reply.arguments()));
+    }
+
+    private static String system(String goal) {
         return """
                 You own one node of a peer-to-peer network in which machines rent computing time to each other. \
                 A consumer locks funds for a session with a provider, a cabal of witnesses watches it, and what was used is paid.
@@ -26,8 +36,7 @@ final class Prompt {
                 + " " + goal;
     }
 
-    static String user(DecisionRequest request) {
-        Observation seen = request.observation();
+    static String user(Observation seen) {
         StringJoiner text = new StringJoiner("\n");
         text.add("You are " + seen.node() + ". The run is " + TimeUnit.NANOSECONDS.toMinutes(seen.timeNanos())
                 + " minutes old.");

@@ -12,11 +12,11 @@ import org.apiguardian.api.API;
  * @param origin who answered
  * @param request in its canonical form
  * @param requests that the answer took, those included to which none came
- * @param version of the line: 1 if it was recorded before locks had a grace period
+ * @param version of the line: 1 if it was recorded before locks had a grace period, 2 if before prompt version 2 and negotiated gossip
  */
 @API(status = API.Status.STABLE)
 public record Recording(Caller caller, Origin origin, JsonNode request, ChatReply reply, int requests, int version) {
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
 
     /** Recorded by this program. */
     public Recording(Caller caller, Origin origin, JsonNode request, ChatReply reply, int requests) {
@@ -39,6 +39,10 @@ public record Recording(Caller caller, Origin origin, JsonNode request, ChatRepl
         Origin(String label) {
             this.label = label;
         }
+    }
+
+    boolean hasFirstPrompt() {
+        return version < 3;
     }
 
     /** What a recording is found by. */
@@ -65,6 +69,11 @@ public record Recording(Caller caller, Origin origin, JsonNode request, ChatRepl
         }
         if (version > 1) {
             line.put("version", version);
+        }
+        if (!reply.cached().equals(ChatReply.Cached.NONE)) {
+            line.putObject("cached_tokens")
+                    .put("read", reply.cached().read())
+                    .put("written", reply.cached().written());
         }
         line.putObject("reply")
                 .put("ending", reply.ending().name())
@@ -102,7 +111,10 @@ public record Recording(Caller caller, Origin origin, JsonNode request, ChatRepl
                         field(reply, "arguments"),
                         field(reply, "text").asText(),
                         field(reply, "input_tokens").asLong(),
-                        field(reply, "output_tokens").asLong()),
+                        field(reply, "output_tokens").asLong(),
+                        new ChatReply.Cached(
+                                line.at("/cached_tokens/read").asLong(),
+                                line.at("/cached_tokens/written").asLong())),
                 Math.max(1, line.path("requests").asInt(1)),
                 line.path("version").asInt(1));
         if (!recording.key().equals(field(line, "key").asText())) {

@@ -40,7 +40,8 @@ interface WireFormat {
         OpenAiServer server = new OpenAiServer(settings.baseUrl());
         return switch (settings.api()) {
             case ANTHROPIC -> new AnthropicMessages();
-            case OPENAI -> new OpenAiChat(server);
+            case OPENAI -> new OpenAiChat(
+                    server, settings.structuredOutput() || server.needsStructuredOutput(), server.hasNewerModels());
             case OPENAI_RESPONSES -> new OpenAiResponses(server);
         };
     }

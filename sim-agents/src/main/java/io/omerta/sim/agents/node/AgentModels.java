@@ -17,15 +17,23 @@ import io.omerta.sim.agents.policy.ScriptedMind;
 import io.omerta.sim.agents.policy.ScriptedPolicy;
 import io.omerta.sim.agents.search.LearningMind;
 import io.omerta.sim.agents.search.LearningPolicy;
+import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStream;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the decision model that a scenario describes: the one place that knows all kinds. */
 final class AgentModels {
     private final Conversations conversations;
     private final long seed;
+    private final @Nullable Long lockMinutes;
 
     /** @param seed of the replication */
-    AgentModels(Conversations conversations, long seed) {
+    AgentModels(Conversations conversations, long seed, SessionsSpec sessions) {
+        this.lockMinutes = sessions.isMetered()
+                ? Long.valueOf(Math.max(
+                        1, TimeUnit.NANOSECONDS.toMinutes(sessions.metered().lockNanos())))
+                : null;
         this.conversations = conversations;
         this.seed = seed;
     }
@@ -58,7 +66,7 @@ final class AgentModels {
             return new RecordedPolicy(recorded, agent, seed);
         }
         if (mind instanceof LlmMind llm) {
-            return conversations.model(llm, agent);
+            return conversations.model(llm, agent, lockMinutes);
         }
         throw new IllegalStateException("no model for a mind of type " + mind.type());
     }

@@ -55,7 +55,7 @@ public final class Agents implements OwnerChoice {
         this.sessions = sessions;
         this.streams = streams;
         this.kernel = network.kernel();
-        this.models = new AgentModels(conversations, streams.seed());
+        this.models = new AgentModels(conversations, streams.seed(), sessions);
         this.log = log;
         this.triggers = new OwnerTriggers(sessions.protocol());
         NodeSelection selection = new NodeSelection(network.population());

@@ -114,14 +114,19 @@ final class NodeKnowledge {
     Activity activity(SessionKey key, Configuration machine) {
         Map<String, String> facts = new LinkedHashMap<>();
         List<VariableModel> variables = machine.actor().variables();
+        String reason = "";
         for (int slot = 0; slot < variables.size(); slot++) {
+            if (machine.variable(slot) instanceof Text text
+                    && variables.get(slot).name().equals("reason")) {
+                reason = text.text();
+            }
             String fact = fact(machine.variable(slot));
             if (fact != null) {
                 facts.put(variables.get(slot).name(), fact);
             }
         }
         return new Activity(
-                labelOf(key.session()), stateOf(key, machine), machine.state().description(), facts);
+                labelOf(key.session()), stateOf(key, machine), machine.state().description(), facts, reason);
     }
 
     /** Texts are left out: somebody else may have written them. */
@@ -142,7 +147,8 @@ final class NodeKnowledge {
     List<Activity> told() {
         String name = node.nameOf(node.peer());
         return activities().stream()
-                .map(own -> new Activity(name + " " + own.session(), own.state(), own.meaning(), own.facts()))
+                .map(own ->
+                        new Activity(name + " " + own.session(), own.state(), own.meaning(), own.facts(), own.reason()))
                 .toList();
     }
 
