@@ -56,8 +56,9 @@ final class Arrivals {
             before.next = heard;
         }
         account.mayHaveRivals |= heard.rival != null;
-        own.open(heard, claimsUntilSeconds);
-        firm.open(heard, claimsUntilSeconds);
+        heard.claimsUntilSeconds = claimsUntilSeconds;
+        own.open(heard);
+        firm.open(heard);
         return heard;
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,16 @@ public final class Books {
     private long heardSeconds = Long.MIN_VALUE / 2;
 
     public Books(MoneyTerms terms) {
-        this.records = new Records(terms);
+        this(new Records(terms, false));
+    }
+
+    /** A ledger that keeps the lock objects that it is given, for a host whose nodes share them. Others make compact copies. */
+    public static Books ofSharedLocks(MoneyTerms terms) {
+        return new Books(new Records(terms, true));
+    }
+
+    private Books(Records records) {
+        this.records = records;
         this.own = new Layer(records, 1);
         this.firm = new Layer(records, 2);
         this.arrivals = new Arrivals(records, own, firm);
@@ -56,11 +66,13 @@ public final class Books {
     /** This peer was awake for a time, which is after those that were told before. */
     public void awake(long sinceSeconds, long untilSeconds) {
         records.naps.awake(sinceSeconds, untilSeconds);
+        records.reschedule();
     }
 
     /** This peer was awake until then; nothing happens if it was not. */
     public void asleepFrom(long seconds) {
         records.naps.asleep(seconds);
+        records.reschedule();
     }
 
     /** When this peer was awake: pairs of first and last seconds, the last of which may be far in the future. */
@@ -92,6 +104,7 @@ public final class Books {
         HeardLock heard = records.known(lock.id());
         if (isNew && heard != null) {
             heard.isLate = heard.heardSeconds > lock.keptUntilSeconds() - LATE_SECONDS;
+            heard.dropSignings();
         }
         return isNews;
     }
@@ -112,6 +125,10 @@ public final class Books {
         long at = heardAt(seconds);
         HeardLock heard = known == null ? arrivals.enter(lock, at, claimsUntilSeconds) : known;
         boolean news = known == null;
+        if (news) {
+            missed.watch(heard);
+            folding.watch(heard);
+        }
         for (PeerId signer : signers) {
             news |= heard.sign(signer, at);
         }
@@ -145,11 +162,18 @@ public final class Books {
     }
 
     /**
-     * Forgets locks that ended more than a day ago, in time that grows with all accounts: once an hour is often enough. Balances
+     * Forgets locks that ended more than a day ago, in time that grows with the accounts that have such locks: once an hour is often enough. Balances
      * stay as they are.
      */
     public void fold() {
         folding.fold();
+        missed.prune(nowSeconds());
+    }
+
+    /** Like {@link #fold()}, but forgets only confirmed locks that the caller releases, oldest first, and ends no contested account. */
+    public void fold(Predicate<MoneyLock> isReleased) {
+        folding.fold(isReleased);
+        missed.prune(nowSeconds());
     }
 
     /**
@@ -214,9 +238,11 @@ public final class Books {
      */
     public void bar(Hash id, long uncovered) {
         HeardLock lock = records.known(id);
-        if (lock != null) {
-            lock.afterHour.barred = (uncovered & 1) != 0;
-            lock.firm.barred = (uncovered & 2) != 0;
+        if (lock != null && (uncovered & 1) != 0) {
+            own.bar(lock);
+        }
+        if (lock != null && (uncovered & 2) != 0) {
+            firm.bar(lock);
         }
     }
 
@@ -244,12 +270,16 @@ public final class Books {
             own.settleUntil(next);
             firm.settleUntil(next);
             arrivals.settleUntil(next);
+            records.reschedule();
         }
         records.settledSeconds = Math.max(records.settledSeconds, seconds);
     }
 
     private long nextSeconds() {
-        return Math.min(arrivals.nextSeconds(), Math.min(own.nextSeconds(), firm.nextSeconds()));
+        if (records.dueSeconds == Records.UNKNOWN) {
+            records.dueSeconds = Math.min(arrivals.nextSeconds(), Math.min(own.nextSeconds(), firm.nextSeconds()));
+        }
+        return records.dueSeconds;
     }
 
     // ---- What it makes of that
@@ -294,7 +324,7 @@ public final class Books {
         HeardLock lock = records.known(id);
         return lock == null
                 ? OptionalLong.empty()
-                : lock.claims.stream()
+                : lock.claims().stream()
                         .filter(ShownClaim::isLast)
                         .mapToLong(ShownClaim::worthMicros)
                         .max();
@@ -384,14 +414,7 @@ public final class Books {
 
     /** Locks of which those who were awake may know more: this peer slept, and has not settled them since. */
     public List<MoneyLock> missed() {
-        long now = nowSeconds();
-        List<MoneyLock> all = new ArrayList<>();
-        for (HeardLock lock : records.locks.values()) {
-            if (missed.is(lock, now)) {
-                all.add(lock.known());
-            }
-        }
-        return all;
+        return missed.all(nowSeconds());
     }
 
     /** Income and remainders whose hour is still running here, by account. Takes time in proportion to all locks. */

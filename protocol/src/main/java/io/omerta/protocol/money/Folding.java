@@ -4,10 +4,15 @@ import io.omerta.protocol.money.MoneyAccount.Balance;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +24,11 @@ final class Folding {
     private final Records records;
     private final Layer own;
     private final Layer firm;
+    private final PriorityQueue<MoneyLock> young =
+            new PriorityQueue<>(Comparator.comparingLong(MoneyLock::keptUntilSeconds));
+
+    /** Accounts whose oldest lock may have expired; no other has anything to forget. */
+    private final Set<MoneyAccount> due = new LinkedHashSet<>();
 
     Folding(Records records, Layer own, Layer firm) {
         this.records = records;
@@ -26,13 +36,36 @@ final class Folding {
         this.firm = firm;
     }
 
+    void watch(HeardLock lock) {
+        young.add(lock.known());
+    }
+
     void fold() {
-        for (MoneyAccount account : records.accounts.values()) {
-            for (HeardLock oldest = foldable(account); oldest != null; oldest = foldable(account)) {
+        fold(lock -> true);
+        due.forEach(this::forgetWhatNeverCounts);
+    }
+
+    void fold(Predicate<MoneyLock> isReleased) {
+        while (!young.isEmpty() && young.element().keptUntilSeconds() <= records.settledSeconds) {
+            due.add(records.account(young.remove().account()));
+        }
+        for (MoneyAccount account : due) {
+            for (HeardLock oldest = foldable(account);
+                    oldest != null && isReleased.test(oldest.known());
+                    oldest = foldable(account)) {
                 forget(account, oldest);
             }
-            forgetWhatNeverCounts(account);
         }
+        due.removeIf(account -> !beginsWithExpiredLock(account));
+    }
+
+    private boolean beginsWithExpiredLock(MoneyAccount account) {
+        for (HeardLock lock = account.first; lock != null; lock = lock.rival) {
+            if (lock.known().keptUntilSeconds() <= records.settledSeconds) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -87,7 +120,8 @@ final class Folding {
 
     private void forget(MoneyAccount account, HeardLock oldest) {
         if (!oldest.firm.counts || account.firm.last == oldest) {
-            account.firm.isEnded = true;
+            // The successor of a firm lock may still be in its second hour.
+            account.firm.isEnded |= !oldest.firm.counts;
             account.firm.last = null;
         }
         for (HeardLock lock = account.first; lock != null; lock = lock.rival) {

@@ -3,6 +3,7 @@ package io.omerta.protocol.money;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class HeardLock {
     /** A receipt for nothing, one for each step, and two closings that differ: more prove nothing else. */
     private static final int CLAIMS_MAX = 1 + Claim.STEPS + 2;
+
+    private static final long[] NO_CLAIMS = {};
 
     final Hash id;
     final Standing afterHour = new Standing();
@@ -35,6 +38,9 @@ final class HeardLock {
     /** From when on it counts as heard: with all before it, and with all signatures that it needs. */
     long sinceSeconds = Naps.NEVER;
 
+    /** An hour after this, what nobody has claimed goes back to the owner. */
+    long claimsUntilSeconds;
+
     Backing backing = Backing.OPEN;
 
     /** Whether it has come so late that others may have refused it for its age. */
@@ -46,7 +52,10 @@ final class HeardLock {
     /** Who has signed it, first heard first. */
     List<Signing> signings = List.of();
 
-    List<ShownClaim> claims = List.of();
+    /** For each claim its worth (complemented for a closing) and its arrival time. */
+    private long[] claims = NO_CLAIMS;
+
+    private boolean hasDroppedSignings;
 
     /** Whether the money behind a lock was firm when it came. */
     enum Backing {
@@ -85,8 +94,8 @@ final class HeardLock {
     void enter(MoneyLock known, long seconds) {
         lock = known;
         heardSeconds = seconds;
-        List<ShownClaim> early = claims;
-        claims = List.of();
+        List<ShownClaim> early = claims();
+        claims = NO_CLAIMS;
         early.forEach(claim -> show(new Claim(id, claim.worthMicros(), claim.isLast()), claim.heardSeconds()));
     }
 
@@ -99,23 +108,43 @@ final class HeardLock {
     ShownClaim show(Claim claim, long seconds) {
         long worth = lock == null ? claim.totalMicros() : claim.worthMicros(lock.amountMicros());
         ShownClaim shown = new ShownClaim(worth, claim.isLast(), seconds);
-        for (ShownClaim other : claims) {
+        for (ShownClaim other : claims()) {
             if (other.isLast() == claim.isLast() && other.worthMicros() == worth) {
                 return null;
             }
         }
-        if (claims.size() == CLAIMS_MAX) {
+        if (claims.length / 2 == CLAIMS_MAX) {
             return null;
         }
-        if (claims.isEmpty()) {
-            claims = new ArrayList<>(2);
-        }
-        claims.add(shown);
+        claims = Arrays.copyOf(claims, claims.length + 2);
+        claims[claims.length - 2] = claim.isLast() ? ~worth : worth;
+        claims[claims.length - 1] = seconds;
         return shown;
+    }
+
+    /** In the order of arrival. */
+    List<ShownClaim> claims() {
+        List<ShownClaim> all = new ArrayList<>(claims.length / 2);
+        for (int at = 0; at < claims.length; at += 2) {
+            boolean isLast = claims[at] < 0;
+            all.add(new ShownClaim(isLast ? ~claims[at] : claims[at], isLast, claims[at + 1]));
+        }
+        return all;
+    }
+
+    /** Frees the signatures if the lock has all that it needs; further ones are then no news. */
+    void dropSignings() {
+        if (isWhole()) {
+            signings = List.of();
+            hasDroppedSignings = true;
+        }
     }
 
     /** Notes a signature, unless it is there already. */
     boolean sign(PeerId witness, long seconds) {
+        if (hasDroppedSignings) {
+            return false;
+        }
         for (Signing signing : signings) {
             if (signing.witness().equals(witness)) {
                 return false;

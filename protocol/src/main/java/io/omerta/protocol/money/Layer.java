@@ -2,7 +2,9 @@ package io.omerta.protocol.money;
 
 import io.omerta.protocol.money.MoneyAccount.Balance;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +16,21 @@ final class Layer extends Settling {
     /**
      * Something whose hour runs.
      *
-     * @param claim on the lock; null for the lock itself, or for the end of all claims on it
+     * @param claim on the lock; null for the lock itself
      */
-    private record Due(long sinceSeconds, HeardLock lock, @Nullable ShownClaim claim, boolean ends) {}
+    private record Due(long sinceSeconds, HeardLock lock, @Nullable ShownClaim claim) {}
 
     private final int hours;
     private final long hourSeconds;
     private final PriorityQueue<Due> dues = new PriorityQueue<>(Comparator.comparingLong(Due::sinceSeconds));
+
+    /** Locks whose time for claims is not over. They wait for weeks, so they get no {@link Due} object. */
+    private final PriorityQueue<HeardLock> claimable =
+            new PriorityQueue<>(Comparator.comparingLong(lock -> lock.claimsUntilSeconds));
+
+    /** Locks that were not covered at the last checkpoint, until the restart has come that far. */
+    private final Set<HeardLock> barred = new LinkedHashSet<>();
+
     private final Stamps stamps = new Stamps();
 
     Layer(Records records, int hours) {
@@ -34,19 +44,22 @@ final class Layer extends Settling {
     }
 
     /** The lock has come. */
-    void open(HeardLock lock, long claimsUntilSeconds) {
+    void open(HeardLock lock) {
         standing(lock).capMicros = lock.known().amountMicros();
-        dues.add(new Due(claimsUntilSeconds, lock, null, true));
-        lock.claims.forEach(claim -> claimed(lock, claim));
+        claimable.add(lock);
+        records.reschedule();
+        lock.claims().forEach(claim -> claimed(lock, claim));
     }
 
     /** The lock is whole. */
     void begin(HeardLock lock) {
-        dues.add(new Due(lock.sinceSeconds, lock, null, false));
+        dues.add(new Due(lock.sinceSeconds, lock, null));
+        records.reschedule();
     }
 
     void claimed(HeardLock lock, ShownClaim claim) {
-        dues.add(new Due(claim.heardSeconds(), lock, claim, false));
+        dues.add(new Due(claim.heardSeconds(), lock, claim));
+        records.reschedule();
     }
 
     /** When there is something to settle next, as far as this is known. */
@@ -55,8 +68,15 @@ final class Layer extends Settling {
     }
 
     private long nextHourOver() {
-        Due next = dues.peek();
-        return next == null ? Naps.NEVER : records.naps.over(next.sinceSeconds(), hourSeconds);
+        return records.naps.over(Math.min(nextDueSince(), nextClaimsUntil()), hourSeconds);
+    }
+
+    private long nextDueSince() {
+        return dues.isEmpty() ? Naps.NEVER : dues.element().sinceSeconds();
+    }
+
+    private long nextClaimsUntil() {
+        return claimable.isEmpty() ? Naps.NEVER : claimable.element().claimsUntilSeconds;
     }
 
     /** Settles all that is due by then. */
@@ -67,7 +87,11 @@ final class Layer extends Settling {
         }
         stamps.takeWaiting().forEach(this::changed);
         for (long end = nextHourOver(); end <= seconds; end = nextHourOver()) {
-            settle(dues.remove(), end);
+            if (nextDueSince() <= nextClaimsUntil()) {
+                settle(dues.remove(), end);
+            } else {
+                endClaims(claimable.remove(), end);
+            }
         }
         settle();
     }
@@ -84,13 +108,20 @@ final class Layer extends Settling {
             if (Verdict.isFinal(records.terms, lock, claim, end)) {
                 lowerCap(account, lock, standing, claim.worthMicros());
             }
-        } else if (due.ends()) {
-            standing.over = true;
-            lowerCap(account, lock, standing, Verdict.mostClaimed(records.terms, lock, end));
+
         } else if (!lock.hasRivalBy(end, account) && hourSuffices(lock)) {
             standing.quiet = true;
             changed(account);
         }
+    }
+
+    private void endClaims(HeardLock lock, long end) {
+        standing(lock).over = true;
+        lowerCap(
+                records.account(lock.known().account()),
+                lock,
+                standing(lock),
+                Verdict.mostClaimed(records.terms, lock, end));
     }
 
     private boolean hourSuffices(HeardLock lock) {
@@ -115,14 +146,14 @@ final class Layer extends Settling {
         settle();
     }
 
+    void bar(HeardLock lock) {
+        barred.add(lock);
+    }
+
     /** Locks that were barred count from now on like all others. */
     void unbar() {
-        for (HeardLock lock : records.locks.values()) {
-            if (standing(lock).barred) {
-                standing(lock).barred = false;
-                changed(records.account(lock.known().account()));
-            }
-        }
+        barred.forEach(lock -> changed(records.account(lock.known().account())));
+        barred.clear();
         settle();
     }
 
@@ -151,6 +182,7 @@ final class Layer extends Settling {
 
     void hold(MoneyAccount account, long untilDay) {
         stamps.hold(account, untilDay);
+        records.reschedule();
     }
 
     /** Tells for each stamp that is held whose it is, and the day on which it is free. */
@@ -185,14 +217,14 @@ final class Layer extends Settling {
 
     @Override
     boolean isBarred(HeardLock lock) {
-        return standing(lock).barred;
+        return !barred.isEmpty() && barred.contains(lock);
     }
 
     @Override
     void add(HeardLock lock) {
         standing(lock).counts = true;
         if (records.holdsStamp(lock.known())) {
-            stamps.hold(records.account(lock.known().account()), lock.known().stampDay());
+            hold(records.account(lock.known().account()), lock.known().stampDay());
         }
     }
 
@@ -200,6 +232,7 @@ final class Layer extends Settling {
     void uncovered(HeardLock lock) {
         if (records.holdsStamp(lock.known())) {
             stamps.await(records.account(lock.known().account()), lock.known().stampDay());
+            records.reschedule();
         }
     }
 }

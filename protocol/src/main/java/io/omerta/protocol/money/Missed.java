@@ -1,5 +1,8 @@
 package io.omerta.protocol.money;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /** Which locks a peer cannot judge by its own hearing, and how far others can change what it makes of them. */
 final class Missed {
 
@@ -9,9 +12,33 @@ final class Missed {
     private final Records records;
     private final Layer own;
 
+    /** Locks whose amounts may still change, in the order of arrival. */
+    private final List<HeardLock> unsettled = new ArrayList<>();
+
     Missed(Records records, Layer own) {
         this.records = records;
         this.own = own;
+    }
+
+    void watch(HeardLock lock) {
+        unsettled.add(lock);
+    }
+
+    List<MoneyLock> all(long nowSeconds) {
+        prune(nowSeconds);
+        List<MoneyLock> all = new ArrayList<>();
+        for (HeardLock lock : unsettled) {
+            if (is(lock, nowSeconds) && records.known(lock.id) == lock) {
+                all.add(lock.known());
+            }
+        }
+        return all;
+    }
+
+    /** Stops watching locks that can never be missed again. */
+    void prune(long nowSeconds) {
+        unsettled.removeIf(lock -> nowSeconds > lock.known().keptUntilSeconds()
+                || (lock.afterHour.quiet && lock.afterHour.paidMicros >= lock.afterHour.capMicros));
     }
 
     boolean is(HeardLock heard, long nowSeconds) {
@@ -32,7 +59,7 @@ final class Missed {
         }
         // Receipts of a session that goes on still have their hour here.
         boolean isOpen =
-                nowSeconds > lock.deadlineSeconds() || heard.claims.stream().anyMatch(ShownClaim::isLast);
+                nowSeconds > lock.deadlineSeconds() || heard.claims().stream().anyMatch(ShownClaim::isLast);
         return isOpen && hasSlept(lock, Math.min(nowSeconds, lock.deadlineSeconds() + MoneyTerms.HOUR));
     }
 
@@ -59,7 +86,7 @@ final class Missed {
         }
         Standing standing = lock.afterHour;
         long signed =
-                lock.claims.stream().mapToLong(ShownClaim::worthMicros).max().orElse(0);
+                lock.claims().stream().mapToLong(ShownClaim::worthMicros).max().orElse(0);
         long paid = Math.max(standing.paidMicros, Math.min(word.paidMicros(), Math.min(signed, standing.capMicros)));
         long cap = Math.min(standing.capMicros, Math.max(word.capMicros(), paid));
         if (standing.quiet && paid == standing.paidMicros && cap == standing.capMicros) {

@@ -106,7 +106,7 @@ public record MoneyLock(
     }
 
     /** The day on which its stamp is free again; days are the same for everybody. */
-    long stampDay() {
+    public long stampDay() {
         // Without the grace period in it, a backdated lock would be gossiped after its deposit is free.
         return (startSeconds + graceSeconds()) / MoneyTerms.DAY + MoneyTerms.STAMP_DAYS;
     }

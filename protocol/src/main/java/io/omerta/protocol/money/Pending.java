@@ -20,7 +20,7 @@ final class Pending {
             MoneyLock lock = heard.known();
             long paid = standing.paidMicros;
             long cap = standing.capMicros;
-            for (ShownClaim claim : heard.claims) {
+            for (ShownClaim claim : heard.claims()) {
                 if (records.naps.over(claim.heardSeconds(), MoneyTerms.HOUR) > now) {
                     paid = Math.max(paid, claim.worthMicros());
                     cap = claim.isLast() ? Math.min(cap, claim.worthMicros()) : cap;

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** All accounts and locks in the books of a peer, and until when everything that was due has been settled. */
 final class Records {
+    static final long UNKNOWN = Long.MIN_VALUE;
+
     final MoneyTerms terms;
     final Naps naps;
     final Map<PeerId, MoneyAccount> accounts = new LinkedHashMap<>();
@@ -17,9 +19,20 @@ final class Records {
     /** All that happened up to the end of this second is settled. */
     long settledSeconds = Long.MIN_VALUE / 2;
 
-    Records(MoneyTerms terms) {
+    /** When there is next something to settle, or {@link #UNKNOWN}. */
+    long dueSeconds = UNKNOWN;
+
+    private final boolean sharesLocks;
+
+    Records(MoneyTerms terms, boolean sharesLocks) {
+        this.sharesLocks = sharesLocks;
         this.terms = terms;
         this.naps = new Naps(terms);
+    }
+
+    /** To be called whenever a queue or the times online change. */
+    void reschedule() {
+        dueSeconds = UNKNOWN;
     }
 
     MoneyAccount account(PeerId name) {
@@ -40,22 +53,38 @@ final class Records {
     /** The same lock with the names that the books have already: each takes more room than all else that a lock says. */
     MoneyLock shared(MoneyLock lock, HeardLock heard) {
         MoneyAccount account = account(lock.account());
+        MoneyAccount provider = account(lock.provider());
+        if (sharesLocks) {
+            return lock;
+        }
         HeardLock before = lock.before() == null ? null : locks.get(lock.before());
         MoneyLock last = before == null ? null : before.lock;
         List<PeerId> witnesses =
-                last != null && last.witnesses().equals(lock.witnesses()) ? last.witnesses() : lock.witnesses();
+                last != null && last.witnesses().equals(lock.witnesses()) ? last.witnesses() : shared(lock.witnesses());
         return new MoneyLock(
                 heard.id,
                 account.name,
                 before == null ? lock.before() : before.id,
-                account(lock.provider()).name,
+                provider.name,
                 lock.amountMicros(),
                 lock.rateMicros(),
                 lock.startSeconds(),
                 lock.serveUntilSeconds(),
                 witnesses,
                 lock.aloneFromSeconds(),
-                lock.meters());
+                shared(lock.meters()));
+    }
+
+    private List<PeerId> shared(List<PeerId> names) {
+        if (names.isEmpty()) {
+            return List.of();
+        }
+        return names.stream()
+                .map(name -> {
+                    MoneyAccount known = accounts.get(name);
+                    return known == null ? name : known.name;
+                })
+                .toList();
     }
 
     /** What a lock costs now besides its amount. */

@@ -14,9 +14,6 @@ final class Standing {
     /** Others have told some of this. */
     boolean adopted;
 
-    /** It was not covered when an earlier life ended, and this one has not come that far yet. */
-    boolean barred;
-
     long paidMicros;
     long capMicros;
 

@@ -10,7 +10,7 @@ final class Verdict {
         if (!inTime || isSpoiled(terms, lock, end)) {
             return false;
         }
-        for (ShownClaim other : lock.claims) {
+        for (ShownClaim other : lock.claims()) {
             if (other.isLast()
                     && other.worthMicros() < claim.worthMicros()
                     && other.heardSeconds() <= end
@@ -26,7 +26,7 @@ final class Verdict {
         if (!claim.isLast() || isSpoiled(terms, lock, end)) {
             return false;
         }
-        for (ShownClaim other : lock.claims) {
+        for (ShownClaim other : lock.claims()) {
             if (other.worthMicros() > claim.worthMicros()
                     && other.heardSeconds() <= end
                     && (terms.has(MoneyRule.CLOSINGS) || !other.isLast())) {
@@ -40,7 +40,7 @@ final class Verdict {
     static long mostClaimed(MoneyTerms terms, HeardLock lock, long end) {
         long by = terms.has(MoneyRule.LATE) ? end : lock.known().deadlineSeconds() - MoneyTerms.HOUR;
         long most = 0;
-        for (ShownClaim claim : lock.claims) {
+        for (ShownClaim claim : lock.claims()) {
             if (claim.heardSeconds() <= by) {
                 most = Math.max(most, claim.worthMicros());
             }
@@ -51,7 +51,7 @@ final class Verdict {
     /** Whether two closings that differ were heard. The provider lied; from then on no claim begins to count. */
     private static boolean isSpoiled(MoneyTerms terms, HeardLock lock, long end) {
         int closings = 0;
-        for (ShownClaim claim : lock.claims) {
+        for (ShownClaim claim : lock.claims()) {
             if (claim.isLast() && claim.heardSeconds() <= end) {
                 closings++;
             }

@@ -51,6 +51,10 @@ final class MoneyPart {
         node.join(neighbour, nowMillis);
     }
 
+    void announceLazilyTo(PeerId neighbour) {
+        node.announceLazilyTo(neighbour);
+    }
+
     void leave(PeerId neighbour) {
         silent.remove(neighbour);
         mute.remove(neighbour);

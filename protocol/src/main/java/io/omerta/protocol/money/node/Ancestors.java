@@ -2,7 +2,6 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -61,6 +60,10 @@ final class Ancestors {
         return line != null
                 && count < LOCKS_MAX
                 && (nowSeconds <= lock.keptUntilSeconds() ? line.missing : line.requested).contains(lock.id());
+    }
+
+    boolean isEmpty() {
+        return count == 0;
     }
 
     void add(Held lock) {

@@ -7,13 +7,10 @@ import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Opening;
 import io.omerta.protocol.money.Word;
-import io.omerta.protocol.money.node.HeldStatements.Held;
-import io.omerta.protocol.money.statement.SignedLock;
-import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -233,26 +230,29 @@ final class CatchingUp {
     }
 
     /** If this is the lock that the jury has named as an account's last, the account begins anew with it, and with nothing beside. */
-    void offer(Struct statement) {
-        if (StatementReader.isLock(statement) && balances.lacks((Struct) statement.get(0))) {
-            node.reader()
-                    .signedLock(statement)
-                    .filter(signed -> signed.lock().isWellFormed(node.terms()))
-                    .filter(signed -> hearing.lines().line(signed.lock()).noneMatch(this::isServed))
-                    .ifPresent(this::beginWith);
+    void offer(Statement statement) {
+        if (!statement.isLock()) {
+            return;
+        }
+        MoneyLock lock = statement.lock();
+        if (balances.lacks(lock)
+                && statement.isGenuine(lock)
+                && lock.isWellFormed(node.terms())
+                && hearing.lines().line(lock).noneMatch(this::isServed)) {
+            beginWith(statement);
         }
     }
 
     /** To forget such a lock would end its session unpaid, although it counts with the jury: the account begins anew after it. */
     private boolean isServed(MoneyLock lock) {
-        HeldStatements.Held held = node.held(lock.id());
+        Held held = node.held(lock.id());
         return lock.provider().equals(node.identity().peerId())
                 && node.nowSeconds() <= lock.deadlineSeconds()
                 && held != null
                 && !held.isClosed();
     }
 
-    private void beginWith(SignedLock signed) {
+    private void beginWith(Statement signed) {
         MoneyLock lock = signed.lock();
         long now = node.nowSeconds();
         // What became of a lock whose claims nobody passes on is in the balances.
@@ -274,7 +274,7 @@ final class CatchingUp {
     }
 
     private void record(Hash lock) {
-        HeldStatements.Held held = node.held(lock);
+        Held held = node.held(lock);
         Word word = node.books().word(lock).orElse(null);
         if (held != null && word != null) {
             byte[] bytes = ByteBuffer.allocate(Hash.BYTES + Long.BYTES)
@@ -287,7 +287,7 @@ final class CatchingUp {
                     ByteString.of(bytes),
                     word.paidMicros(),
                     List.of());
-            held.adopted.add(entry);
+            held.adopt(entry);
             node.write(entry);
         }
     }
@@ -298,9 +298,9 @@ final class CatchingUp {
         if (entry.kind() == MoneyEntry.Kind.CORRECTED) {
             balances.correct(entry);
         } else if (bytes.length == Hash.BYTES + Long.BYTES) {
-            HeldStatements.Held held = node.held(Hash.of(Arrays.copyOf(bytes, Hash.BYTES)));
+            Held held = node.held(Hash.of(Arrays.copyOf(bytes, Hash.BYTES)));
             if (held != null) {
-                held.adopted.add(entry);
+                held.adopt(entry);
                 node.books()
                         .adopt(
                                 held.lock.id(),

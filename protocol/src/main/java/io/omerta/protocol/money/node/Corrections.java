@@ -1,7 +1,6 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.Books;
-import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

@@ -8,7 +8,6 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Spending;
-import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.ByteString;
@@ -117,7 +116,7 @@ final class Dealings {
             for (MoneyLock rival : node.books().rivals(about.lock)) {
                 Held other = node.held(rival.id());
                 if (other != null) {
-                    node.reader().parse(other.statement).map(StatementReader::signers).stream()
+                    node.reader().parse(other.statement()).map(StatementReader::signers).stream()
                             .flatMap(List::stream)
                             .filter(signers::contains)
                             .forEach(node::exclude);
@@ -131,18 +130,16 @@ final class Dealings {
     /** All that proves a lie together with a new statement, which is among it. */
     List<byte[]> proof(Struct statement, Held about) {
         List<byte[]> proof = new ArrayList<>();
-        proof.add(about.statement);
+        proof.add(about.statement());
         if (StatementReader.isLock(statement)) {
             for (MoneyLock rival : node.books().rivals(about.lock)) {
                 Held other = node.held(rival.id());
                 if (other != null) {
-                    proof.add(other.statement);
+                    proof.add(other.statement());
                 }
             }
         } else {
-            about.claims.stream()
-                    .filter(HeldStatements.Shown::isLast)
-                    .forEach(closing -> proof.add(closing.statement()));
+            about.claims().stream().filter(Held.Shown::isLast).forEach(closing -> proof.add(closing.statement()));
         }
         return proof;
     }

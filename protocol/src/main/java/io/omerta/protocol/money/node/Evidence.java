@@ -1,8 +1,7 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.node.HeldStatements.Held;
-import io.omerta.protocol.money.node.HeldStatements.Shown;
+import io.omerta.protocol.money.node.Held.Shown;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.Hash;
@@ -91,14 +90,14 @@ final class Evidence {
 
     private Optional<Struct> statement(MoneyLock lock) {
         Held held = node.held(lock.id());
-        return held == null ? Optional.empty() : node.reader().parse(held.statement);
+        return held == null ? Optional.empty() : node.reader().parse(held.statement());
     }
 
     /** Closings of locks that an account had or served, the newest first. */
     List<Struct> closings(PeerId party, long most) {
         List<Struct> closings = new ArrayList<>();
         for (Held closed : node.held().closedBy(party)) {
-            for (Shown shown : closed.claims) {
+            for (Shown shown : closed.claims()) {
                 if (shown.isLast() && closings.size() < most) {
                     node.reader().parse(shown.statement()).ifPresent(closings::add);
                 }
@@ -124,7 +123,7 @@ final class Evidence {
         }
         for (Held closed : node.held().closedBy(account)) {
             List<Struct> closings = new ArrayList<>();
-            closed.claims.stream()
+            closed.claims().stream()
                     .filter(Shown::isLast)
                     .forEach(shown -> node.reader().parse(shown.statement()).ifPresent(closings::add));
             if (closings.size() > 1) {

@@ -1,20 +1,18 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.chain.Parsed;
+import io.omerta.protocol.gossip.GossipNode;
 import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.gossip.TokenBucket;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +33,6 @@ final class Exchange {
     private final MoneyNode node;
     private final Spreading spreading;
     private final MoneyObserver observer;
-    private final Map<PeerId, TokenBucket> rates = new LinkedHashMap<>();
 
     /** Locks that were asked for because another one follows them, the oldest question first. */
     private final Set<Hash> sought = new LinkedHashSet<>();
@@ -50,21 +47,16 @@ final class Exchange {
     }
 
     void join(PeerId neighbour, long nowMillis) {
-        spreading.join(neighbour);
-        rates.putIfAbsent(neighbour, new TokenBucket(PER_SECOND, AT_ONCE, nowMillis));
-    }
-
-    void leave(PeerId neighbour) {
-        spreading.leave(neighbour);
-        rates.remove(neighbour);
+        spreading.join(new Neighbour(neighbour, new TokenBucket(PER_SECOND, AT_ONCE, nowMillis), nowMillis));
     }
 
     void receive(PeerId from, Parcel payload, long nowMillis) {
-        TokenBucket rate = rates.get(from);
-        if (rate == null || !rate.take(nowMillis)) {
+        Neighbour neighbour = spreading.neighbour(from);
+        if (neighbour == null || !neighbour.rate.take(nowMillis)) {
             observer.refused(StatementRefusal.OVER_RATE);
             return;
         }
+        TokenBucket rate = neighbour.rate;
         if (!(StatementMessage.CODEC.parse(payload) instanceof Parsed.Read<StatementMessage> read)) {
             rate.charge(HOSTILITY_TOKENS);
             observer.refused(StatementRefusal.MALFORMED);
@@ -72,6 +64,10 @@ final class Exchange {
         }
         StatementMessage message = read.record();
         node.presence().heard(from, message.timeMillis() / 1000, node.nowSeconds());
+        neighbour.heard(nowMillis);
+        if (Math.abs(message.timeMillis() - nowMillis) > GossipNode.CLOCK_SKEW_MILLIS) {
+            observer.clockDiffers(from);
+        }
         if (message.isEmpty()) {
             return;
         }
@@ -94,7 +90,7 @@ final class Exchange {
         if (heldOrWaiting() - before >= MORE) {
             node.send(from, spreading.comparison(nowMillis));
         }
-        StatementMessage answer = spreading.answer(from, message, nowMillis);
+        StatementMessage answer = spreading.answer(neighbour, message, nowMillis);
         if (!answer.isEmpty()) {
             node.send(from, answer);
         }
@@ -124,21 +120,21 @@ final class Exchange {
             while (sought.size() > StatementMessage.MARKS_MAX) {
                 sought.remove(sought.iterator().next());
             }
-            node.send(from, Spreading.wish(missing.stream().map(Mark::of).toList(), nowMillis));
+            node.send(from, StatementMessage.wish(missing.stream().map(Mark::of).toList(), nowMillis));
         }
     }
 
     /** Such a lock comes without its claims, and would seem to have paid nothing. What became of it is for the jury to say. */
-    private boolean isSoughtTooLate(Struct statement) {
-        if (sought.isEmpty() || !StatementReader.isLock(statement)) {
+    private boolean isSoughtTooLate(Statement statement) {
+        if (sought.isEmpty() || !statement.isLock()) {
             return false;
         }
-        MoneyLock lock = node.reader().lock((Struct) statement.get(0));
+        MoneyLock lock = statement.lock();
         return sought.remove(lock.id()) && lock.keptUntilSeconds() < node.nowSeconds();
     }
 
     private Hearing.Result hear(ByteString encoded) {
-        Optional<Struct> statement = node.reader().parse(encoded.toByteArray());
+        Optional<Statement> statement = node.parse(encoded);
         if (statement.isEmpty()) {
             observer.refused(StatementRefusal.MALFORMED);
             return Hearing.Result.REFUSED;

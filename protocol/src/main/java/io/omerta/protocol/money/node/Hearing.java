@@ -1,22 +1,20 @@
 package io.omerta.protocol.money.node;
 
-import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Opening;
 import io.omerta.protocol.money.Settled;
-import io.omerta.protocol.money.node.HeldStatements.Held;
-import io.omerta.protocol.money.statement.SignedClaim;
 import io.omerta.protocol.money.statement.SignedLock;
+import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Decides which statements the books hear. What is heard is passed on at once, and only then its hour begins: a lock that is not
@@ -35,10 +33,10 @@ final class Hearing {
     /** Told what is new. */
     interface Listener {
         /** @param contradicts whether it and another one prove somebody a liar */
-        void heard(Struct statement, Held held, Mark mark, boolean contradicts);
+        void heard(Statement statement, Held held, boolean contradicts);
 
         /** A statement is held for gossip only. */
-        void heardOfAncestor(Struct statement, Held held, Mark mark);
+        void heardOfAncestor(Statement statement, Held held);
 
         void refused(StatementRefusal reason);
 
@@ -80,7 +78,7 @@ final class Hearing {
     };
 
     private final Books books;
-    private final StatementReader reader;
+    private final Function<ByteString, Optional<Statement>> parser;
     private final HeldStatements held;
     private final OldLocks old;
     private final Ancestors ancestors;
@@ -88,12 +86,17 @@ final class Hearing {
     private final Listener listener;
     private final WaitingStatements waiting = new WaitingStatements();
 
-    Hearing(Books books, StatementReader reader, HeldStatements held, OldLocks old, Listener listener) {
+    Hearing(
+            Books books,
+            Function<ByteString, Optional<Statement>> parser,
+            HeldStatements held,
+            OldLocks old,
+            Listener listener) {
         this.books = books;
-        this.reader = reader;
+        this.parser = parser;
         this.held = held;
         this.old = old;
-        this.lines = new WaitingLines(waiting, books, reader);
+        this.lines = new WaitingLines(waiting, books);
         this.ancestors = new Ancestors(held);
         this.listener = listener;
     }
@@ -115,33 +118,31 @@ final class Hearing {
         return waiting.has(lock);
     }
 
-    Result hear(Struct statement, long nowSeconds) {
+    Result hear(Statement statement, long nowSeconds) {
         return hear(statement, nowSeconds, gossip);
     }
 
-    Result hear(Struct statement, long nowSeconds, Context asked) {
-        if (!StatementReader.isLock(statement)) {
+    Result hear(Statement statement, long nowSeconds, Context asked) {
+        if (!statement.isLock()) {
             return hearClaim(statement, nowSeconds, asked);
         }
         Result result = hearLock(statement, nowSeconds, asked);
         if (result == Result.NEW) {
-            hearFollowing(reader.id((Struct) statement.get(0)), nowSeconds);
+            hearFollowing(statement.lockId(), nowSeconds);
         }
         return result;
     }
 
-    private Result hearLock(Struct statement, long nowSeconds, Context asked) {
-        Hash id = reader.id((Struct) statement.get(0));
+    private Result hearLock(Statement statement, long nowSeconds, Context asked) {
+        Hash id = statement.lockId();
         if (held.get(id) != null) {
             return Result.KNOWN;
         }
-        Optional<SignedLock> read =
-                waiting.has(id, statement) ? Optional.of(reader.verifiedLock(statement)) : reader.signedLock(statement);
-        if (read.isEmpty()) {
+        MoneyLock lock = statement.lock();
+        if (!waiting.known(statement).isGenuine(lock)) {
             return refuse(StatementRefusal.FALSE);
         }
-        SignedLock signed = read.get();
-        MoneyLock lock = signed.lock();
+
         if (!lock.isWellFormed(books.terms())) {
             listener.invalid(lock);
             return refuse(StatementRefusal.OUT_OF_RANGE);
@@ -158,7 +159,7 @@ final class Hearing {
             ancestors.requestLinks(lock.account());
             return await(lock, statement);
         }
-        if (!books.mayFollow(lock) || !books.isSignedBy(lock, signers(signed, nowSeconds))) {
+        if (!books.mayFollow(lock) || !books.isSignedBy(lock, signers(statement, nowSeconds))) {
             ancestors.requestLinks(lock.account());
             return refuse(StatementRefusal.FALSE);
         }
@@ -171,12 +172,13 @@ final class Hearing {
         if (rivals == 0 && !(mayCount && books.freeWithMicros(lock, asked.counted(lock)) >= 0)) {
             return await(lock, statement);
         }
-        enter(signed, nowSeconds, rivals > 0);
+        enter(statement, nowSeconds, rivals > 0);
         return Result.NEW;
     }
 
     /** Once their office is over, an account's second signature stands for those of the witnesses: it could sign a new lock alone. */
-    private List<PeerId> signers(SignedLock signed, long nowSeconds) {
+    private List<PeerId> signers(Statement statement, long nowSeconds) {
+        SignedLock signed = statement.signedLock();
         Hash before = signed.lock().before();
         if (before == null || !signed.signers().contains(signed.lock().account())) {
             return signed.signers();
@@ -187,17 +189,22 @@ final class Hearing {
                 .orElse(signed.signers());
     }
 
-    private void enter(SignedLock signed, long nowSeconds, boolean isRival) {
+    private void enter(Statement signed, long nowSeconds, boolean isRival) {
         MoneyLock lock = signed.lock();
         waiting.remove(lock.id());
         books.hearBeforeClaims(lock, signers(signed, nowSeconds), nowSeconds);
-        Held added = held.add(lock, StatementReader.encode(signed.struct()), books.nowSeconds());
+        hold(signed, books.nowSeconds(), isRival);
+    }
+
+    private void hold(Statement signed, long seconds, boolean isRival) {
+        // The ledger's copy shares its names with other locks.
+        Held added = held.add(books.lock(signed.lockId()).orElse(signed.lock()), signed, seconds);
         old.entered(added);
-        listener.heard(signed.struct(), added, added.mark, isRival);
+        listener.heard(signed, added, isRival);
     }
 
     /** Hears the lock with which an account begins anew, without those before it. */
-    void begin(SignedLock signed, long nowSeconds) {
+    void begin(Statement signed, long nowSeconds) {
         dropAncestor(signed.lock().id());
         enter(signed, nowSeconds, false);
         waitingAncestor(signed.lock(), nowSeconds).ifPresent(before -> holdAncestors(before, nowSeconds));
@@ -211,7 +218,7 @@ final class Hearing {
      * @return false if the line has a gap or a conflict, or the lock has no grace period in which to confirm its claims
      */
     boolean admitLine(Hash last, long nowSeconds) {
-        for (SignedLock signed : lines.waitingLine(last)) {
+        for (Statement signed : lines.waitingLine(last)) {
             MoneyLock lock = signed.lock();
             if (books.isKnown(lock.id())) {
                 continue;
@@ -230,32 +237,32 @@ final class Hearing {
     }
 
     /** Holds an ancestor with its claims, and those before it that wait. */
-    private void holdAncestors(Struct newest, long nowSeconds) {
-        Struct next = newest;
+    private void holdAncestors(Statement newest, long nowSeconds) {
+        Statement next = newest;
         while (next != null) {
             MoneyLock lock = holdAncestor(next, nowSeconds);
             waiting.remove(lock.id());
-            waiting.takeClaims(lock.id()).forEach(claim -> hearClaim(claim, nowSeconds, gossip));
+            hearWaitingClaims(lock.id(), nowSeconds);
             next = waitingAncestor(lock, nowSeconds).orElse(null);
         }
     }
 
-    private Optional<Struct> waitingAncestor(MoneyLock after, long nowSeconds) {
+    private Optional<Statement> waitingAncestor(MoneyLock after, long nowSeconds) {
         return Optional.ofNullable(after.before())
                 .flatMap(waiting::lock)
-                .filter(before -> ancestors.takes(reader.verifiedLock(before).lock(), nowSeconds));
+                .filter(before -> ancestors.takes(before.lock(), nowSeconds));
     }
 
     /** Holds a verified lock for gossip only. */
-    MoneyLock holdAncestor(Struct statement, long seconds) {
-        MoneyLock lock = reader.verifiedLock(statement).lock();
+    MoneyLock holdAncestor(Statement statement, long seconds) {
+        MoneyLock lock = statement.lock();
         if (held.get(lock.id()) == null) {
-            Held added = held.add(lock, StatementReader.encode(statement), seconds);
+            Held added = held.add(lock, statement, seconds);
             ancestors.add(added);
             if (seconds > added.passedUntilSeconds) {
                 held.retire(added);
             }
-            listener.heardOfAncestor(statement, added, added.mark);
+            listener.heardOfAncestor(statement, added);
         }
         return lock;
     }
@@ -269,27 +276,24 @@ final class Hearing {
     }
 
     /** Takes again what was heard in an earlier life, and verified then. */
-    void restore(Struct statement, long seconds) {
-        if (StatementReader.isLock(statement)) {
-            SignedLock signed = reader.verifiedLock(statement);
-            boolean isRival = books.isFollowed(signed.lock());
-            dropAncestor(signed.lock().id());
-            if (held.get(signed.lock().id()) == null
-                    && books.hearBeforeClaims(signed.lock(), signers(signed, seconds), seconds)) {
-                Held added = held.add(signed.lock(), StatementReader.encode(statement), seconds);
-                old.entered(added);
-                listener.heard(statement, added, added.mark, isRival);
+    void restore(Statement statement, long seconds) {
+        if (statement.isLock()) {
+            MoneyLock lock = statement.lock();
+            boolean isRival = books.isFollowed(lock);
+            dropAncestor(lock.id());
+            if (held.get(lock.id()) == null && books.hearBeforeClaims(lock, signers(statement, seconds), seconds)) {
+                hold(statement, seconds, isRival);
             }
         } else {
-            Held on = held.get(StatementReader.lockOf(statement));
+            Held on = held.get(statement.lockId());
             if (on != null) {
-                add(statement, on, reader.verifiedClaim(statement, on.lock), seconds);
+                add(statement, on, seconds);
             }
         }
     }
 
     /** It stays out of comparisons: such locks cost nothing, and thousands of them would hide the one difference that matters. */
-    private Result await(MoneyLock lock, Struct statement) {
+    private Result await(MoneyLock lock, Statement statement) {
         if (!waiting.has(lock.id())) {
             waiting.add(lock.id(), statement);
             listener.waits(lock);
@@ -301,64 +305,67 @@ final class Hearing {
     private void hearFollowing(Hash first, long nowSeconds) {
         ArrayDeque<Hash> heard = new ArrayDeque<>(List.of(first));
         for (Hash lock = heard.poll(); lock != null; lock = heard.poll()) {
-            waiting.takeClaims(lock).forEach(claim -> hearClaim(claim, nowSeconds, gossip));
-            for (Struct next : waiting.after(lock)) {
+            hearWaitingClaims(lock, nowSeconds);
+            for (Statement next : waiting.after(lock)) {
                 if (hearLock(next, nowSeconds, gossip) == Result.NEW) {
-                    heard.add(reader.id((Struct) next.get(0)));
+                    heard.add(next.lockId());
                 }
             }
         }
     }
 
+    private void hearWaitingClaims(Hash lock, long nowSeconds) {
+        for (ByteString bytes : waiting.takeClaims(lock)) {
+            parser.apply(bytes).ifPresent(claim -> hearClaim(claim, nowSeconds, gossip));
+        }
+    }
+
     /** Looks again at what waits: money may have come since. */
     void retry(long nowSeconds) {
-        for (Struct lock : waiting.locks()) {
-            Hash id = reader.id((Struct) lock.get(0));
+        for (Statement lock : waiting.locks()) {
+            Hash id = lock.lockId();
             if (hear(lock, nowSeconds, gossip) == Result.REFUSED) {
                 waiting.remove(id);
             }
         }
     }
 
-    private Result hearClaim(Struct statement, long nowSeconds, Context asked) {
-        Hash id = StatementReader.lockOf(statement);
+    private Result hearClaim(Statement statement, long nowSeconds, Context asked) {
+        Hash id = statement.lockId();
         Held on = held.get(id);
         if (on == null) {
-            waiting.addClaim(id, statement);
+            waiting.addClaim(id, statement.bytes());
             return Result.WAITS;
         }
         if (nowSeconds > on.passedUntilSeconds && !asked.isWanted(on.lock)) {
             return refuse(StatementRefusal.TOO_OLD);
         }
-        Optional<Claim> claimed = StatementReader.claim(statement);
-        if (claimed.isPresent() && !HeldStatements.hasPlaceFor(on, claimed.get())) {
+        Optional<Claim> claimed = StatementReader.claim(statement.struct());
+        if (claimed.isPresent() && !on.hasPlaceFor(claimed.get())) {
             return Result.KNOWN;
         }
-        Optional<SignedClaim> signed = reader.signedClaim(statement, on.lock);
-        if (signed.isEmpty()) {
+        if (!statement.isGenuine(on.lock)) {
             return refuse(StatementRefusal.FALSE);
         }
-        Claim claim = signed.get().claim();
-        if (!HeldStatements.hasPlaceFor(on, claim)) {
+        Claim claim = statement.claim(on.lock);
+        if (!on.hasPlaceFor(claim)) {
             return Result.KNOWN;
         }
-        add(statement, on, claim, nowSeconds);
+        add(statement, on, nowSeconds);
         return Result.NEW;
     }
 
-    private void add(Struct statement, Held on, Claim claim, long seconds) {
+    private void add(Statement statement, Held on, long seconds) {
         if (on.isAncestor) {
-            listener.heardOfAncestor(
-                    statement,
-                    on,
-                    held.add(on, claim, StatementReader.encode(statement), seconds)
-                            .mark());
+            held.add(on, statement, seconds);
+            listener.heardOfAncestor(statement, on);
             return;
         }
+        Claim claim = statement.claim(on.lock);
         boolean contradicts = claim.isLast() && on.isClosed();
         books.hear(claim, seconds);
-        HeldStatements.Shown shown = held.add(on, claim, StatementReader.encode(statement), books.nowSeconds());
-        listener.heard(statement, on, shown.mark(), contradicts);
+        held.add(on, statement, books.nowSeconds());
+        listener.heard(statement, on, contradicts);
     }
 
     private Result refuse(StatementRefusal reason) {
@@ -370,25 +377,5 @@ final class Hearing {
     void open(Opening opening) {
         books.open(opening);
         ancestors.open(opening.name(), opening.last());
-    }
-
-    /** Stops passing on what is too old for it, and forgets what has ended. */
-    void forget(long nowSeconds) {
-        List<Held> forgotten = new ArrayList<>();
-        for (Held next : held.all()) {
-            if (nowSeconds > next.passedUntilSeconds) {
-                held.retire(next);
-                if (next.isAncestor ? !ancestors.isLink(next, nowSeconds) : !books.isKnown(next.lock.id())) {
-                    forgotten.add(next);
-                }
-            }
-        }
-        for (Held lock : forgotten) {
-            if (lock.isAncestor) {
-                ancestors.remove(lock);
-            } else {
-                held.remove(lock);
-            }
-        }
     }
 }

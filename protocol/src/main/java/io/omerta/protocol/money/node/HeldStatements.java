@@ -1,21 +1,22 @@
 package io.omerta.protocol.money.node;
 
-import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.gossip.KeyTree;
 import io.omerta.protocol.gossip.Mark;
-import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.statement.Statement;
+import io.omerta.protocol.money.statement.StatementStore;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.PriorityQueue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,56 +25,26 @@ import org.jspecify.annotations.Nullable;
  * itself, and who has heard the same holds the same.
  */
 final class HeldStatements {
-    private static final HashDomain CLAIMED = HashDomain.of("omerta.money.claimed");
+    private static final Comparator<Hash> BY_MARK = (one, other) -> Mark.of(one).compareTo(Mark.of(other));
 
-    /** Two closings that differ prove the provider a liar. */
-    private static final int CLOSINGS = 2;
-
-    /** A claim that is held. */
-    record Shown(long worthMicros, boolean isLast, byte[] statement, Mark mark, long heardSeconds) {}
-
-    /** All that is held about one lock. Its mark stands for all of it. */
-    static final class Held {
-        final MoneyLock lock;
-        final byte[] statement;
-        final long heardSeconds;
-        final List<Shown> claims = new ArrayList<>(2);
-        Mark mark;
-        long passedUntilSeconds;
-        boolean isRetired;
-
-        /** Whether it is one of the {@link Ancestors}, and not in the ledger. */
-        boolean isAncestor;
-
-        /** What was adopted of it, and when: each step may have covered a lock. */
-        final List<MoneyEntry> adopted = new ArrayList<>(0);
-
-        Held(MoneyLock lock, byte[] statement, long heardSeconds) {
-            this.lock = lock;
-            this.statement = statement;
-            this.heardSeconds = heardSeconds;
-            this.mark = Mark.of(lock.id());
-            this.passedUntilSeconds = lock.keptUntilSeconds();
-        }
-
-        boolean isClosed() {
-            return claims.stream().anyMatch(Shown::isLast);
-        }
-    }
-
-    private final Hasher hasher;
+    private final StatementStore store;
     private final KeyTree marks;
     private final Map<Hash, Held> byLock = new LinkedHashMap<>();
-    private final TreeMap<Mark, Held> byMark = new TreeMap<>();
+    private final Map<Mark, Held> byMark = new LinkedHashMap<>();
+    private final ClosedLocks closed = new ClosedLocks();
 
-    /** By the marks of the locks alone, also those that are not passed on any more. */
-    private final TreeMap<Mark, Held> byName = new TreeMap<>();
+    /** The ids of all locks in the order of their marks. An insertion moves four bytes a lock; a tree would take forty. */
+    private final List<Hash> ids = new ArrayList<>();
 
-    /** Locks that are closed, by both parties, the oldest first. */
-    private final Map<PeerId, ArrayDeque<Held>> closed = new LinkedHashMap<>();
+    /** Locks that have not reached their usual age limit. */
+    private final PriorityQueue<Held> young =
+            new PriorityQueue<>(Comparator.comparingLong(held -> held.lock.keptUntilSeconds()));
 
-    HeldStatements(Hasher hasher) {
-        this.hasher = hasher;
+    /** The few that are gossiped beyond it. */
+    private final Set<Held> extended = new LinkedHashSet<>();
+
+    HeldStatements(Hasher hasher, StatementStore store) {
+        this.store = store;
         this.marks = new KeyTree(hasher);
     }
 
@@ -97,54 +68,52 @@ final class HeldStatements {
 
     @Nullable
     Held named(Mark lock) {
-        return byName.get(lock);
+        int at = Collections.binarySearch(ids, Hash.ofWords(lock.high(), lock.low(), 0, 0), BY_MARK);
+        return at < 0 ? null : byLock.get(ids.get(at));
     }
 
     Iterable<Held> all() {
         return byLock.values();
     }
 
-    Held add(MoneyLock lock, byte[] statement, long heardSeconds) {
-        Held held = new Held(lock, statement, heardSeconds);
+    Held add(MoneyLock lock, Statement statement, long heardSeconds) {
+        Held held = new Held(lock, statement, heardSeconds, store);
         byLock.put(lock.id(), held);
-        byName.put(held.mark, held);
+        int at = Collections.binarySearch(ids, lock.id(), BY_MARK);
+        ids.add(at < 0 ? ~at : at, lock.id());
+        young.add(held);
         mark(held, held.mark);
         return held;
     }
 
-    /** Whether a claim is there already, or there are two closings that prove the same of the provider. */
-    static boolean hasPlaceFor(Held held, Claim claim) {
-        long worth = claim.worthMicros(held.lock.amountMicros());
-        int closings = 0;
-        for (Shown shown : held.claims) {
-            if (shown.isLast() == claim.isLast() && shown.worthMicros() == worth) {
-                return false;
-            }
-            closings += shown.isLast() ? 1 : 0;
+    /** Holds a claim for which there is a place. */
+    void add(Held held, Statement claim, long heardSeconds) {
+        if (claim.claim(held.lock).isLast() && !held.isClosed()) {
+            closed.add(held);
         }
-        return !claim.isLast() || closings < CLOSINGS;
+        held.add(claim, heardSeconds);
+        mark(held, held.mark.with(claim.mark(held.lock)));
     }
 
-    /** Holds a claim for which there is a place. */
-    Shown add(Held held, Claim claim, byte[] statement, long heardSeconds) {
-        long worth = claim.worthMicros(held.lock.amountMicros());
-        Mark mark = Mark.of(
-                hasher.hash(CLAIMED, ValueList.of(claim.lock(), new Value.Int(worth), new Value.Bool(claim.isLast()))));
-        Shown shown = new Shown(worth, claim.isLast(), statement, mark, heardSeconds);
-        if (claim.isLast() && !held.isClosed()) {
-            closed.computeIfAbsent(held.lock.account(), party -> new ArrayDeque<>(2))
-                    .add(held);
-            closed.computeIfAbsent(held.lock.provider(), party -> new ArrayDeque<>(2))
-                    .add(held);
+    /** Retires the locks whose time of being gossiped has ended since the last call, and returns them. */
+    List<Held> retireExpired(long nowSeconds) {
+        while (!young.isEmpty() && young.element().lock.keptUntilSeconds() < nowSeconds) {
+            extended.add(young.remove());
         }
-        held.claims.add(shown);
-        mark(held, held.mark.with(mark));
-        return shown;
+        if (extended.isEmpty()) {
+            return List.of();
+        }
+        extended.removeIf(Held::isReleased);
+        List<Held> expired = extended.stream()
+                .filter(held -> held.passedUntilSeconds < nowSeconds)
+                .toList();
+        expired.forEach(extended::remove);
+        expired.forEach(this::retire);
+        return expired;
     }
 
     private void mark(Held held, Mark mark) {
-        if (byMark.get(held.mark) == held) {
-            byMark.remove(held.mark);
+        if (byMark.remove(held.mark, held)) {
             marks.remove(held.mark);
         }
         held.mark = mark;
@@ -170,6 +139,7 @@ final class HeldStatements {
             held.passedUntilSeconds = untilSeconds;
             if (held.isRetired) {
                 held.isRetired = false;
+                extended.add(held);
                 mark(held, held.mark);
             }
         }
@@ -178,18 +148,15 @@ final class HeldStatements {
     void remove(Held held) {
         retire(held);
         byLock.remove(held.lock.id());
-        byName.remove(Mark.of(held.lock.id()));
-        for (PeerId party : List.of(held.lock.account(), held.lock.provider())) {
-            ArrayDeque<Held> of = closed.get(party);
-            if (of != null && of.remove(held) && of.isEmpty()) {
-                closed.remove(party);
-            }
+        ids.remove(Collections.binarySearch(ids, held.lock.id(), BY_MARK));
+        if (held.isClosed()) {
+            closed.remove(held);
         }
+        held.release();
     }
 
     /** Closed locks that somebody had or served, the newest first. */
     Iterable<Held> closedBy(PeerId party) {
-        ArrayDeque<Held> of = closed.get(party);
-        return of == null ? List.of() : of::descendingIterator;
+        return closed.of(party);
     }
 }

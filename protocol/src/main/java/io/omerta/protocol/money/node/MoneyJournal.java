@@ -2,12 +2,9 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.money.Opening;
-import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
-import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,21 +35,19 @@ final class MoneyJournal {
 
     void restore(MoneyEntry entry) {
         switch (entry.kind()) {
-            case HEARD -> node.reader().parse(entry.statement().toByteArray()).ifPresent(statement -> {
+            case HEARD -> node.parse(entry.statement()).ifPresent(statement -> {
                 hearing.restore(statement, entry.seconds());
                 if (entry.micros() > 0) {
-                    node.books().back(node.reader().id((Struct) statement.get(0)), entry.micros() == 1);
+                    node.books().back(statement.lockId(), entry.micros() == 1);
                 }
             });
-            case ANCESTOR -> node.reader()
-                    .parse(entry.statement().toByteArray())
-                    .ifPresent(statement -> {
-                        if (StatementReader.isLock(statement)) {
-                            hearing.holdAncestor(statement, entry.seconds());
-                        } else {
-                            hearing.restore(statement, entry.seconds());
-                        }
-                    });
+            case ANCESTOR -> node.parse(entry.statement()).ifPresent(statement -> {
+                if (statement.isLock()) {
+                    hearing.holdAncestor(statement, entry.seconds());
+                } else {
+                    hearing.restore(statement, entry.seconds());
+                }
+            });
             case OPENED -> {
                 if (OpeningForm.CODEC.parse(entry.statement()) instanceof Parsed.Read<Opening> read) {
                     if (entry.seconds() > 0) {
@@ -93,21 +88,23 @@ final class MoneyJournal {
                         .map(isBacked -> isBacked ? 1L : 2L)
                         .orElse(0L);
                 entries.add(
-                        new MoneyEntry(Kind.HEARD, on.heardSeconds, ByteString.of(on.statement), backing, List.of()));
+                        new MoneyEntry(Kind.HEARD, on.heardSeconds, ByteString.of(on.statement()), backing, List.of()));
                 int uncovered = node.books().uncovered(on.lock.id());
                 if (uncovered != 0) {
                     ByteString id = ByteString.of(on.lock.id().toByteArray());
                     entries.add(new MoneyEntry(Kind.UNCOVERED, on.heardSeconds, id, uncovered, List.of()));
                 }
-                on.claims.forEach(claim ->
-                        entries.add(MoneyEntry.of(Kind.HEARD, claim.heardSeconds(), ByteString.of(claim.statement()))));
-                entries.addAll(on.adopted);
+                on.claims()
+                        .forEach(claim -> entries.add(
+                                MoneyEntry.of(Kind.HEARD, claim.heardSeconds(), ByteString.of(claim.statement()))));
+                entries.addAll(on.adopted());
             } else if (on.isAncestor) {
-                entries.add(MoneyEntry.of(Kind.ANCESTOR, on.heardSeconds, ByteString.of(on.statement)));
-                on.claims.forEach(claim -> entries.add(MoneyEntry.of(
-                        Kind.ANCESTOR,
-                        Math.max(on.heardSeconds, claim.heardSeconds()),
-                        ByteString.of(claim.statement()))));
+                entries.add(MoneyEntry.of(Kind.ANCESTOR, on.heardSeconds, ByteString.of(on.statement())));
+                on.claims()
+                        .forEach(claim -> entries.add(MoneyEntry.of(
+                                Kind.ANCESTOR,
+                                Math.max(on.heardSeconds, claim.heardSeconds()),
+                                ByteString.of(claim.statement()))));
             }
         }
         entries.addAll(node.corrections().checkpoint());

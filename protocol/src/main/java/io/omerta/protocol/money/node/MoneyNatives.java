@@ -6,7 +6,6 @@ import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Word;
-import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.SignedLock;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -287,7 +286,7 @@ public final class MoneyNatives {
         if (on == null) {
             return open != null && open.lock().id().equals(lock) ? Optional.of(open.struct()) : Optional.empty();
         }
-        return node.reader().parse(on.statement);
+        return node.reader().parse(on.statement());
     }
 
     private Optional<Struct> newestClaim(Hash lock) {
@@ -331,7 +330,7 @@ public final class MoneyNatives {
 
     private List<Struct> signed(List<Held> locks) {
         return locks.stream()
-                .flatMap(on -> node.reader().parse(on.statement).stream())
+                .flatMap(on -> node.reader().parse(on.statement()).stream())
                 .toList();
     }
 

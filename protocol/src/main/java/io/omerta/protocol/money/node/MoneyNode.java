@@ -3,7 +3,6 @@ package io.omerta.protocol.money.node;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.SeededSampling;
-import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Belief;
@@ -13,9 +12,10 @@ import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
-import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
+import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.money.statement.StatementTable;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -49,7 +49,10 @@ public final class MoneyNode {
     private final Belief belief;
     private final StatementReader reader;
     private final HeldStatements held;
+    private final StatementTable table;
     private final Hearing hearing;
+    private final NewStatements news;
+    private final Expiry expiry;
     private final Spreading spreading;
     private final HeardWords words = new HeardWords();
     private final CatchingUp catchingUp;
@@ -65,7 +68,7 @@ public final class MoneyNode {
     private final Dealings dealings;
     private final Evidence evidence;
     private @Nullable MoneyEffects effects;
-    private @Nullable MoneyLock refusedGrace;
+
     private long nowSeconds;
     private long foldedSeconds;
     private boolean isRestoring;
@@ -75,23 +78,24 @@ public final class MoneyNode {
         this.setup = setup;
         this.observer = observer;
         this.presence = new Presence(setup.provenSeconds());
-        this.books = new Books(setup.terms());
+        this.books = setup.storage().isShared() ? Books.ofSharedLocks(setup.terms()) : new Books(setup.terms());
         this.belief = new Belief(setup.terms(), setup.rateMicros());
         this.reader = new StatementReader(identity.hasher(), identity.verifier());
-        this.held = new HeldStatements(identity.hasher());
-        this.hearing = new Hearing(
-                books,
-                reader,
-                held,
-                new OldLocks(identity.peerId(), books, held, () -> catchingUp().hasGap()),
-                new News());
-        this.spreading =
-                new Spreading(held, new SeededSampling(identity.hasher().hash(DRAWS, ValueList.of(identity.secret()))));
+        this.table = setup.storage().table();
+        this.held = new HeldStatements(identity.hasher(), setup.storage().newStore());
+        SeededSampling draws = new SeededSampling(identity.hasher().hash(DRAWS, ValueList.of(identity.secret())));
+        this.spreading = new Spreading(held, draws, this::weightMicros, this::send);
+        this.exchange = new Exchange(this, spreading, observer);
+        this.news = new NewStatements(this, spreading, exchange, observer);
+        OldLocks old =
+                new OldLocks(identity.peerId(), books, held, () -> catchingUp().hasGap());
+        this.hearing = new Hearing(books, this::parse, held, old, news);
+        this.expiry = new Expiry(books, held, hearing.ancestors());
         this.promises = new Promises(this);
         this.dealings = new Dealings(this);
         this.evidence = new Evidence(this);
         this.catchingUp = new CatchingUp(this, hearing);
-        this.exchange = new Exchange(this, spreading, observer);
+
         this.wakefulness = new Wakefulness(this, observer);
         this.journal = new MoneyJournal(this, hearing, wakefulness, promises, carrying, lockSessions);
     }
@@ -151,8 +155,16 @@ public final class MoneyNode {
         presence.joined(neighbour, nowSeconds);
     }
 
+    /** A neighbour has agreed that most marks wait for the next greeting. That holds until it leaves or joins again. */
+    public void announceLazilyTo(PeerId peer) {
+        Neighbour neighbour = spreading.neighbour(peer);
+        if (neighbour != null) {
+            neighbour.isLazy = true;
+        }
+    }
+
     public void leave(PeerId neighbour) {
-        exchange.leave(neighbour);
+        spreading.leave(neighbour);
         presence.left(neighbour);
     }
 
@@ -167,28 +179,30 @@ public final class MoneyNode {
         exchange.receive(from, payload, nowMillis);
     }
 
-    /** Whether something waits to be announced: then {@link #announce} is due {@link #NEWS_MILLIS} later. */
+    /** Whether something waits to be announced or requested: then {@link #announce} is due {@link #NEWS_MILLIS} later. */
     public boolean hasNews() {
         return spreading.hasNews();
     }
 
     public void announce(long nowMillis) {
         at(nowMillis);
-        spreading.announce(nowMillis, this::send);
+        spreading.announce(nowMillis);
     }
 
     /** Every {@link #TICK_MILLIS}. */
     public void tick(long nowMillis) {
         at(nowMillis);
-        spreading.greet(nowMillis, this::weightMicros, this::send);
+        spreading.greet(nowMillis, !isAwake() || waiting() > 0);
         anchors.tick();
         wakefulness.tick();
         books.advance(nowSeconds);
-        if (nowSeconds - foldedSeconds >= MoneyTerms.HOUR) {
+        boolean folds = nowSeconds - foldedSeconds >= MoneyTerms.HOUR;
+        if (folds) {
             foldedSeconds = nowSeconds;
             belief.allow(Allowance.ofServingMicros(books.awakeSpans(), setup.rateMicros(), nowSeconds));
             books.fold();
             corrections.forget();
+            promises.forget();
             words.forget(lock -> !books.isKnown(lock)
                     || books.own().counts(lock)
                             && books.own().paidMicros(lock) == books.own().capMicros(lock));
@@ -198,7 +212,7 @@ public final class MoneyNode {
         promises.completeAlone();
         hearing.retry(nowSeconds);
         dealings.look();
-        hearing.forget(nowSeconds);
+        expiry.tick(nowSeconds, folds);
         want(hearing.ancestors().takeRequests());
     }
 
@@ -300,12 +314,12 @@ public final class MoneyNode {
 
     /** False of a neighbour that is silent. */
     boolean mayAnswer(PeerId peer) {
-        return !spreading.isNeighbour(peer) || presence.isThere(peer, nowSeconds);
+        return spreading.neighbour(peer) == null || presence.isThere(peer, nowSeconds);
     }
 
     void want(List<Hash> locks) {
         if (!locks.isEmpty()) {
-            spreading.want(locks, 1000 * nowSeconds, this::send);
+            spreading.want(locks, 1000 * nowSeconds);
         }
     }
 
@@ -341,13 +355,21 @@ public final class MoneyNode {
                 Kind.BELIEVED, Math.floorDiv(nowMillis, 1000), MoneyEntry.NOTHING, micros, List.of(peer)));
     }
 
+    Optional<Statement> parse(ByteString bytes) {
+        return table.parse(bytes, reader);
+    }
+
     Hearing.Result hear(Struct statement) {
+        return hear(table.of(statement, reader));
+    }
+
+    Hearing.Result hear(Statement statement) {
         return hearing.hear(statement, nowSeconds);
     }
 
     /** Hears what this peer has asked for: however old, if it is of its own account or vouched for. */
     Hearing.Result hearAsked(Struct statement) {
-        return hearing.hear(statement, nowSeconds, new Asked());
+        return hearing.hear(table.of(statement, reader), nowSeconds, new AskedStatements(this));
     }
 
     /** Whether a lock waits outside the books. */
@@ -405,7 +427,11 @@ public final class MoneyNode {
     }
 
     Optional<MoneyLock> refusedGrace() {
-        return Optional.ofNullable(refusedGrace);
+        return news.refusedGrace();
+    }
+
+    boolean isRestoring() {
+        return isRestoring;
     }
 
     Anchors anchors() {
@@ -443,76 +469,6 @@ public final class MoneyNode {
                 belief.exclude(liar);
                 write(new MoneyEntry(Kind.EXCLUDED, nowSeconds, MoneyEntry.NOTHING, 0, List.of(liar)));
             }
-        }
-    }
-
-    /** Statements that this peer has asked for, with what others have told of what it missed. */
-    private final class Asked implements Hearing.Context {
-        @Override
-        public boolean isWanted(MoneyLock lock) {
-            return lock.account().equals(identity.peerId()) || isVouchedFor(lock.id());
-        }
-
-        @Override
-        public boolean isVouchedFor(Hash lock) {
-            return words.words().entrySet().stream()
-                    .anyMatch(said ->
-                            said.getValue().containsKey(lock) && belief.believedMicros(said.getKey(), nowSeconds) > 0);
-        }
-
-        @Override
-        public Settled counted(MoneyLock lock) {
-            return mine(lock.amountMicros());
-        }
-    }
-
-    /** What is new is written down before anybody is told. */
-    private final class News implements Hearing.Listener {
-        @Override
-        public void heard(Struct statement, Held about, Mark mark, boolean contradicts) {
-            byte[] encoded = StatementReader.encode(statement);
-            write(MoneyEntry.of(Kind.HEARD, books.nowSeconds(), ByteString.of(encoded)));
-            observer.heard(statement);
-            dealings.heard(statement, about, contradicts);
-            if (!isRestoring) {
-                spreading.add(mark, encoded);
-                if (StatementReader.isLock(statement)) {
-                    catchingUp.heard(about.lock);
-                }
-                if (contradicts) {
-                    spreading.warn(dealings.proof(statement, about), 1000 * nowSeconds, MoneyNode.this::send);
-                }
-            }
-        }
-
-        @Override
-        public void heardOfAncestor(Struct statement, Held about, Mark mark) {
-            if (!isRestoring) {
-                byte[] encoded = StatementReader.encode(statement);
-                write(MoneyEntry.of(Kind.ANCESTOR, nowSeconds, ByteString.of(encoded)));
-                catchingUp.watchParties(about.lock);
-                if (!about.isRetired) {
-                    spreading.add(mark, encoded);
-                }
-            }
-        }
-
-        @Override
-        public void invalid(MoneyLock lock) {
-            if (lock.graceSeconds() > terms().graceSecondsAt(lock.startSeconds()) && weightMicros(lock.account()) > 0) {
-                refusedGrace = lock;
-            }
-        }
-
-        @Override
-        public void waits(MoneyLock lock) {
-            catchingUp.doubt(lock.account());
-            exchange.waits(lock);
-        }
-
-        @Override
-        public void refused(StatementRefusal reason) {
-            observer.refused(reason);
         }
     }
 

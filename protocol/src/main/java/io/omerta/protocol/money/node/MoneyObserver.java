@@ -17,6 +17,9 @@ public interface MoneyObserver {
     /** The peer hears all there is to hear, or does not any more: then it relies on what others vouch for. */
     default void awake(boolean isAwake) {}
 
+    /** A message from a neighbour carries a time that is far from this node's clock. */
+    default void clockDiffers(PeerId neighbour) {}
+
     /** Sees nothing. */
     static MoneyObserver none() {
         return new MoneyObserver() {};

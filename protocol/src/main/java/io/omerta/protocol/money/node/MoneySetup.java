@@ -2,6 +2,7 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param carried what sessions of version 1 have changed of the grants
  * @param provenSeconds for how long it must have listened to a neighbour before that one becomes its witness
  * @param choices of its owner
+ * @param storage where the host lets it keep statements
  */
 public record MoneySetup(
         MoneyTerms terms,
@@ -33,12 +35,37 @@ public record MoneySetup(
         long fromMillis,
         CarriedBalances carried,
         long provenSeconds,
-        MoneyChoices choices) {
+        MoneyChoices choices,
+        StatementStorage storage) {
     /** As many as it takes so that one liar among them does not decide what this peer hears. */
     public static final int COMPANIONS = 3;
 
     /** What somebody is believed for who introduces a newcomer. */
     public static final long INTRODUCED_MICROS = 20_000_000;
+
+    /** With statements on the heap. */
+    public MoneySetup(
+            MoneyTerms terms,
+            SortedMap<PeerId, Long> introducedMicros,
+            int companions,
+            long rateMicros,
+            boolean isSmall,
+            long fromMillis,
+            CarriedBalances carried,
+            long provenSeconds,
+            MoneyChoices choices) {
+        this(
+                terms,
+                introducedMicros,
+                companions,
+                rateMicros,
+                isSmall,
+                fromMillis,
+                carried,
+                provenSeconds,
+                choices,
+                StatementStorage.HEAP);
+    }
 
     /** With the default choices. */
     public MoneySetup(
@@ -108,25 +135,76 @@ public record MoneySetup(
     /** The same in a network that has carried balances over from protocol v1. */
     public MoneySetup withCarried(CarriedBalances balances) {
         return new MoneySetup(
-                terms, introducedMicros, companions, rateMicros, isSmall, fromMillis, balances, provenSeconds, choices);
+                terms,
+                introducedMicros,
+                companions,
+                rateMicros,
+                isSmall,
+                fromMillis,
+                balances,
+                provenSeconds,
+                choices,
+                storage);
+    }
+
+    /** The same with statements kept elsewhere. */
+    public MoneySetup withStorage(StatementStorage other) {
+        return new MoneySetup(
+                terms,
+                introducedMicros,
+                companions,
+                rateMicros,
+                isSmall,
+                fromMillis,
+                carried,
+                provenSeconds,
+                choices,
+                other);
     }
 
     /** The same with another proving time for witnesses than a day. */
     public MoneySetup withProvenSeconds(long seconds) {
         return new MoneySetup(
-                terms, introducedMicros, companions, rateMicros, isSmall, fromMillis, carried, seconds, choices);
+                terms,
+                introducedMicros,
+                companions,
+                rateMicros,
+                isSmall,
+                fromMillis,
+                carried,
+                seconds,
+                choices,
+                storage);
     }
 
     /** The same with another number of trusted peers that make a node online; for experiments. */
     public MoneySetup withCompanions(int count) {
         return new MoneySetup(
-                terms, introducedMicros, count, rateMicros, isSmall, fromMillis, carried, provenSeconds, choices);
+                terms,
+                introducedMicros,
+                count,
+                rateMicros,
+                isSmall,
+                fromMillis,
+                carried,
+                provenSeconds,
+                choices,
+                storage);
     }
 
     /** The same in a network that changes from protocol v1 to v2 at this time. */
     public MoneySetup withFromMillis(long millis) {
         return new MoneySetup(
-                terms, introducedMicros, companions, rateMicros, isSmall, millis, carried, provenSeconds, choices);
+                terms,
+                introducedMicros,
+                companions,
+                rateMicros,
+                isSmall,
+                millis,
+                carried,
+                provenSeconds,
+                choices,
+                storage);
     }
 
     /**

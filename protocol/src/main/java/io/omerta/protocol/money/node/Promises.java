@@ -2,7 +2,6 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.SignedClaim;
@@ -99,6 +98,12 @@ final class Promises {
             }
         });
         return entries;
+    }
+
+    /** Drops claims on locks that are no longer held, as a restart does. */
+    void forget() {
+        kept.keySet().removeIf(lock -> node.held(lock) == null);
+        closings.keySet().removeIf(lock -> node.held(lock) == null);
     }
 
     private static MoneyEntry witnessedEntry(Hash before, Hash lock, long now) {
@@ -202,7 +207,7 @@ final class Promises {
         Held on = node.held(own.id());
         return on != null
                 && node.reader()
-                        .parse(on.statement)
+                        .parse(on.statement())
                         .filter(signed -> StatementReader.signers(signed).equals(List.of(own.account())))
                         .isPresent();
     }
@@ -294,7 +299,7 @@ final class Promises {
         long most = known == null ? -1 : known.totalMicros();
         Held on = node.held(lock);
         if (on != null) {
-            for (HeldStatements.Shown shown : on.claims) {
+            for (Held.Shown shown : on.claims()) {
                 Optional<Struct> statement = node.reader().parse(shown.statement());
                 Optional<Claim> claim = statement.map(read -> node.reader().verifiedClaim(read, on.lock));
                 if (!shown.isLast() && claim.isPresent() && claim.get().totalMicros() > most) {
@@ -336,10 +341,8 @@ final class Promises {
 
     /** A closing that was heard. */
     Optional<Struct> closing(Held on) {
-        return on.claims.stream()
-                .filter(HeldStatements.Shown::isLast)
-                .findFirst()
-                .flatMap(shown -> node.reader().parse(shown.statement()));
+        return on.claims().stream().filter(Held.Shown::isLast).findFirst().flatMap(shown -> node.reader()
+                .parse(shown.statement()));
     }
 
     // ---- For who has lost what it wrote
@@ -349,12 +352,10 @@ final class Promises {
         ArrayDeque<byte[]> signed = new ArrayDeque<>();
         for (Held on : node.held().all()) {
             if (on.lock.account().equals(peer) || isWitnessedBy(on, peer)) {
-                signed.add(on.statement);
+                signed.add(on.statement());
             }
             if (on.lock.provider().equals(peer)) {
-                on.claims.stream()
-                        .filter(HeldStatements.Shown::isLast)
-                        .forEach(closing -> signed.add(closing.statement()));
+                on.claims().stream().filter(Held.Shown::isLast).forEach(closing -> signed.add(closing.statement()));
             }
             while (signed.size() > RECALLED_MAX) {
                 signed.remove();
@@ -371,7 +372,7 @@ final class Promises {
                         .filter(last -> last.witnesses().contains(peer))
                         .isPresent()
                 && node.reader()
-                        .parse(on.statement)
+                        .parse(on.statement())
                         .filter(statement -> StatementReader.signers(statement).contains(peer))
                         .isPresent();
     }

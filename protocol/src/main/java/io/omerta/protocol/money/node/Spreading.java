@@ -2,235 +2,270 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.crypto.SeededSampling;
 import io.omerta.protocol.gossip.Mark;
+import io.omerta.protocol.gossip.Probe;
 import io.omerta.protocol.gossip.SetComparison;
 import io.omerta.protocol.host.Parcel;
-import io.omerta.protocol.money.node.HeldStatements.Held;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.node.RecentStatements.Recent;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Passes statements on. News is announced to all neighbours by marks, and whoever lacks it asks one of them, and the others if
- * nothing comes; a pair that proves somebody a liar goes to all at once. What was missed is found by comparing with neighbours.
+ * Gossips statements. Every neighbour is told the mark of every statement, at once or with the next greeting (see {@link Urgency}), and
+ * requests what it lacks. A conflict is sent to all at once. Set comparisons find what was lost.
  */
 final class Spreading {
-    /** Statements that were heard of late, for those who ask. */
-    private static final int NEWS_MAX = 16_384;
+    /** With so few neighbours laziness saves little, and paths may be long: lines, rings and grids. */
+    private static final int FEW_NEIGHBOURS = 4;
 
-    /** After so long another neighbour is asked. */
-    private static final long ANSWER_MILLIS = 5_000;
+    /** While marks wait for greetings the sets differ, and a comparison takes several messages to find nothing new. */
+    private static final int COMPARISON_TICKS = 10;
 
-    /** Of each of up to a thousand neighbours; what has no place is left to comparisons. */
-    private static final int OFFERED_MAX = 128;
+    /** After a sign of loss, sets are compared at so many ticks in a row. */
+    private static final int REPAIR_TICKS = 3;
+
+    /** A neighbour that still lacks a lock after so long has no faster source: the link is a bridge. */
+    private static final long FLOODED_MILLIS = 10_000;
+
+    private static final long DEPENDS_MILLIS = 1_000L * MoneyTerms.DAY;
 
     private final HeldStatements held;
     private final SetComparison comparison;
-    private final SeededSampling draws;
-    private final TreeMap<PeerId, Set<Mark>> neighbours = new TreeMap<>();
-    private final Map<Mark, byte[]> news = bounded();
-    private final Map<Mark, Long> asked = bounded();
+    private final NeighbourDraws draws;
+    private final BiConsumer<PeerId, Parcel> out;
+    private final Map<PeerId, Neighbour> neighbours = new LinkedHashMap<>();
 
-    /** What each neighbour has announced while another one was asked for it, and when. That one may never answer. */
-    private final Map<PeerId, Map<Mark, Long>> offered = new TreeMap<>();
+    /** The same in the order of their ids. */
+    private final List<Neighbour> sorted = new ArrayList<>();
 
-    private boolean mayHaveNews;
+    private final RecentStatements recent = new RecentStatements();
+    private final Requests requests = new Requests();
+    private boolean isAnyDue;
+    private boolean hasNewLock;
+    private int ticks;
+    private int repairTicks;
 
-    Spreading(HeldStatements held, SeededSampling draws) {
+    /** @param weightMicros see {@link MoneyNode#weightMicros} */
+    Spreading(
+            HeldStatements held,
+            SeededSampling sampling,
+            ToLongFunction<PeerId> weightMicros,
+            BiConsumer<PeerId, Parcel> out) {
         this.held = held;
-        this.draws = draws;
-        this.comparison = new SetComparison(held.marks(), draws);
+        this.comparison = new SetComparison(held.marks(), sampling);
+        this.draws = new NeighbourDraws(sampling, weightMicros);
+        this.out = out;
     }
 
-    private static <T> Map<Mark, T> bounded() {
-        return new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<Mark, T> eldest) {
-                return size() > NEWS_MAX;
-            }
-        };
-    }
-
-    void join(PeerId neighbour) {
-        neighbours.putIfAbsent(neighbour, new LinkedHashSet<>());
+    void join(Neighbour neighbour) {
+        Neighbour known = neighbours.putIfAbsent(neighbour.peer, neighbour);
+        if (known == null) {
+            sorted.add(neighbour);
+            sorted.sort(Comparator.comparing(one -> one.peer));
+        } else {
+            // It may have restarted, with another program.
+            known.isLazy = false;
+            known.hasGap = true;
+        }
     }
 
     void leave(PeerId neighbour) {
-        neighbours.remove(neighbour);
-        offered.remove(neighbour);
+        Neighbour left = neighbours.remove(neighbour);
+        if (left != null) {
+            sorted.remove(left);
+            requests.leave(left);
+        }
     }
 
-    boolean isNeighbour(PeerId peer) {
-        return neighbours.containsKey(peer);
+    @Nullable
+    Neighbour neighbour(PeerId peer) {
+        return neighbours.get(peer);
     }
 
-    /** Whether something waits to be announced. */
+    /** Whether {@link #announce} has work to do, now or within seconds. */
     boolean hasNews() {
-        mayHaveNews = mayHaveNews && neighbours.values().stream().anyMatch(waiting -> !waiting.isEmpty());
-        return mayHaveNews;
+        isAnyDue = isAnyDue && sorted.stream().anyMatch(neighbour -> neighbour.isDue);
+        return isAnyDue || hasNewLock || requests.hasLazyOffer();
     }
 
-    /** A statement is new here. */
-    void add(Mark mark, byte[] statement) {
-        news.put(mark, statement);
-        asked.remove(mark);
-        offered.values().forEach(marks -> marks.remove(mark));
-        for (Set<Mark> waiting : neighbours.values()) {
-            if (waiting.size() < StatementMessage.MARKS_MAX) {
-                waiting.add(mark);
-                mayHaveNews = true;
+    /** Queues the statement that was last added to a lock. */
+    void add(Mark mark, Held about, Urgency urgency, long nowMillis) {
+        recent.add(mark, about, nowMillis);
+        List<Neighbour> announcers = requests.arrived(mark);
+        boolean isUrgent = urgency == Urgency.ALL || neighbours.size() <= FEW_NEIGHBOURS;
+        for (Neighbour neighbour : sorted) {
+            if (!neighbour.isLazy || !announcers.contains(neighbour)) {
+                neighbour.queue(mark, isUrgent, nowMillis);
+                isAnyDue |= neighbour.isDue;
+                hasNewLock |= urgency == Urgency.SOME && !neighbour.isDue;
             }
         }
     }
 
     /** Sends statements to all neighbours without being asked. */
-    void warn(List<byte[]> statements, long nowMillis, BiConsumer<PeerId, StatementMessage> send) {
+    void warn(List<byte[]> statements, long nowMillis) {
         List<ByteString> encoded = statements.stream().map(ByteString::of).toList();
-        StatementMessage warning = new StatementMessage(nowMillis, List.of(), List.of(), List.of(), List.of(), encoded);
-        neighbours.keySet().forEach(neighbour -> send.accept(neighbour, warning));
-    }
-
-    void announce(long nowMillis, BiConsumer<PeerId, StatementMessage> send) {
-        neighbours.forEach((neighbour, waiting) -> {
-            if (!waiting.isEmpty()) {
-                send.accept(
-                        neighbour,
-                        new StatementMessage(
-                                nowMillis, List.copyOf(waiting), List.of(), List.of(), List.of(), List.of()));
-                waiting.clear();
-            }
-        });
-    }
-
-    /**
-     * Says to all neighbours that this peer is there, compares with one or two of them, and asks for what is overdue.
-     *
-     * @param weightMicros see {@link MoneyNode#weightMicros}
-     */
-    void greet(long nowMillis, ToLongFunction<PeerId> weightMicros, BiConsumer<PeerId, Parcel> send) {
-        if (neighbours.isEmpty()) {
-            return;
-        }
-        List<PeerId> all = List.copyOf(neighbours.keySet());
-        PeerId any = all.get((int) draws.nextBelow(all.size()));
-        PeerId believed = believedBeside(any, all, weightMicros);
-        Parcel greeting = StatementMessages.greeting(nowMillis);
-        for (PeerId peer : all) {
-            boolean compares = peer.equals(any) || peer.equals(believed);
-            send.accept(peer, compares ? StatementMessage.CODEC.parcel(comparison(nowMillis)) : greeting);
-        }
-        askForOverdue(nowMillis, send);
-    }
-
-    /** Any number of neighbours may be free names. Unless the one that was drawn weighs most, another one is drawn by weight. */
-    private PeerId believedBeside(PeerId drawn, List<PeerId> all, ToLongFunction<PeerId> weightMicros) {
-        long weight = weightMicros.applyAsLong(drawn);
-        if (weight >= MoneySetup.INTRODUCED_MICROS) {
-            return drawn;
-        }
-        long[] weights = all.stream().mapToLong(weightMicros).toArray();
-        LongSummaryStatistics together = Arrays.stream(weights).summaryStatistics();
-        if (weight == together.getMax()) {
-            return drawn;
-        }
-        int place = 0;
-        for (long left = draws.nextBelow(together.getSum()); left >= weights[place]; place++) {
-            left -= weights[place];
-        }
-        return all.get(place);
-    }
-
-    private void askForOverdue(long nowMillis, BiConsumer<PeerId, Parcel> send) {
-        offered.forEach((peer, marks) -> {
-            List<Mark> overdue = marks.entrySet().stream()
-                    .filter(offer -> nowMillis - offer.getValue() > ANSWER_MILLIS)
-                    .map(Map.Entry::getKey)
-                    .toList();
-            if (!overdue.isEmpty()) {
-                overdue.forEach(marks::remove);
-                send.accept(peer, StatementMessage.CODEC.parcel(wish(overdue, nowMillis)));
-            }
-        });
-        offered.values().removeIf(Map::isEmpty);
-    }
-
-    static StatementMessage wish(List<Mark> wanted, long nowMillis) {
-        return new StatementMessage(nowMillis, List.of(), wanted, List.of(), List.of(), List.of());
+        sendToAll(new StatementMessage(nowMillis, List.of(), List.of(), List.of(), List.of(), encoded));
     }
 
     /** Asks all neighbours for locks, however old. */
-    void want(List<Hash> locks, long nowMillis, BiConsumer<PeerId, StatementMessage> send) {
-        StatementMessage wish = wish(locks.stream().map(Mark::of).toList(), nowMillis);
-        neighbours.keySet().forEach(neighbour -> send.accept(neighbour, wish));
+    void want(List<Hash> locks, long nowMillis) {
+        sendToAll(StatementMessage.wish(locks.stream().map(Mark::of).toList(), nowMillis));
+    }
+
+    private void sendToAll(StatementMessage message) {
+        Parcel parcel = StatementMessage.CODEC.parcel(message);
+        sorted.forEach(neighbour -> out.accept(neighbour.peer, parcel));
+    }
+
+    /** Sends the marks that do not wait for the greeting, and asks for what is overdue. */
+    void announce(long nowMillis) {
+        if (hasNewLock) {
+            List<Neighbour> candidates = new ArrayList<>(sorted);
+            candidates.removeIf(neighbour -> neighbour.isDue || neighbour.isSilent(nowMillis));
+            draws.eager(candidates).forEach(neighbour -> neighbour.isDue = true);
+        }
+        hasNewLock = false;
+        isAnyDue = false;
+        Map<List<Mark>, Parcel> encoded = new LinkedHashMap<>();
+        for (Neighbour neighbour : sorted) {
+            List<Mark> marks = neighbour.isDue ? neighbour.takeAnnouncement() : List.of();
+            if (!marks.isEmpty()) {
+                out.accept(
+                        neighbour.peer,
+                        encoded.computeIfAbsent(marks, news -> announcement(news, List.of(), nowMillis)));
+            }
+        }
+        askForOverdue(nowMillis, neighbour -> neighbour.isLazy);
+    }
+
+    /**
+     * Greets all neighbours with the marks that have waited, and begins a comparison if one is due.
+     *
+     * @param mayLack whether this node has a reason of its own to think that it lacks statements
+     */
+    void greet(long nowMillis, boolean mayLack) {
+        recent.expire(nowMillis);
+        List<Neighbour> partners = partners(requests.dropFailed(nowMillis) || mayLack, nowMillis);
+        Map<List<Mark>, Parcel> encoded = new LinkedHashMap<>();
+        for (Neighbour neighbour : sorted) {
+            List<Mark> marks = neighbour.takeGreeting();
+            if (partners.contains(neighbour)) {
+                neighbour.hasGap = false;
+                out.accept(neighbour.peer, announcement(marks, List.of(comparison.begin()), nowMillis));
+            } else {
+                out.accept(
+                        neighbour.peer,
+                        encoded.computeIfAbsent(marks, news -> announcement(news, List.of(), nowMillis)));
+            }
+        }
+        askForOverdue(nowMillis, neighbour -> true);
+    }
+
+    /** With whom to compare at this tick. Links with a gap take turns: all at once would each send what a returning node has missed. */
+    private List<Neighbour> partners(boolean mayLack, long nowMillis) {
+        List<Neighbour> withGap = new ArrayList<>(0);
+        boolean areAllLazy = neighbours.size() > FEW_NEIGHBOURS;
+        for (Neighbour neighbour : sorted) {
+            areAllLazy &= neighbour.isLazy;
+            if (neighbour.hasGap && neighbour.isLazy && !neighbour.isSilent(nowMillis)) {
+                withGap.add(neighbour);
+            }
+        }
+        ticks = (ticks + 1) % COMPARISON_TICKS;
+        repairTicks = mayLack || !withGap.isEmpty() ? REPAIR_TICKS : Math.max(0, repairTicks - 1);
+        if (neighbours.isEmpty() || (areAllLazy && ticks != 0 && repairTicks == 0)) {
+            return List.of();
+        }
+        List<Neighbour> partners = new ArrayList<>(draws.partners(sorted));
+        if (!withGap.isEmpty() && Collections.disjoint(partners, withGap)) {
+            partners.addAll(draws.partners(withGap));
+        }
+        return partners;
+    }
+
+    private static Parcel announcement(List<Mark> marks, List<Probe> probes, long nowMillis) {
+        return StatementMessage.CODEC.parcel(StatementMessage.announcement(marks, probes, nowMillis));
+    }
+
+    private void askForOverdue(long nowMillis, Predicate<Neighbour> of) {
+        requests.takeOverdue(
+                nowMillis,
+                of,
+                (neighbour, marks) -> out.accept(
+                        neighbour.peer, StatementMessage.CODEC.parcel(StatementMessage.wish(marks, nowMillis))));
     }
 
     /** The first step of a comparison. */
     StatementMessage comparison(long nowMillis) {
-        return new StatementMessage(nowMillis, List.of(), List.of(), List.of(comparison.begin()), List.of(), List.of());
+        return StatementMessage.announcement(List.of(), List.of(comparison.begin()), nowMillis);
     }
 
     /** What to answer to a message, whose statements have been heard. */
-    StatementMessage answer(PeerId from, StatementMessage message, long nowMillis) {
+    StatementMessage answer(Neighbour from, StatementMessage message, long nowMillis) {
         List<Mark> wanted = new ArrayList<>();
         for (Mark mark : message.news()) {
-            neighbours.getOrDefault(from, new LinkedHashSet<>()).remove(mark);
-            if (!news.containsKey(mark) && asks(from, mark, nowMillis)) {
+            if (recent.contains(mark)) {
+                from.knows(mark);
+            } else if (requests.announced(from, mark, nowMillis)) {
                 wanted.add(mark);
             }
         }
         List<ByteString> statements = new ArrayList<>();
         int room = StatementMessage.STATEMENT_BYTES;
         for (Mark mark : message.wanted()) {
-            Held lock = held.named(mark);
-            byte[] statement = lock == null ? news.get(mark) : lock.statement;
-            if (statement != null && room > 0) {
-                statements.add(ByteString.of(statement));
-                room -= statement.length;
+            ByteString statement = room > 0 ? requested(from, mark, nowMillis) : null;
+            if (statement != null) {
+                statements.add(statement);
+                room -= statement.length();
             }
         }
-        SetComparison.Step step =
-                message.probes().isEmpty() && message.missing().isEmpty()
-                        ? new SetComparison.Step(List.of(), List.of(), List.of())
-                        : comparison.answer(
-                                message.probes(),
-                                message.missing(),
-                                StatementMessage.PROBES_MAX,
-                                StatementMessage.MARKS_MAX,
-                                StatementMessage.MARKS_MAX);
+        if (message.probes().isEmpty() && message.missing().isEmpty()) {
+            return new StatementMessage(nowMillis, List.of(), wanted, List.of(), List.of(), statements);
+        }
+        SetComparison.Step step = comparison.answer(
+                message.probes(),
+                message.missing(),
+                StatementMessage.PROBES_MAX,
+                StatementMessage.MARKS_MAX,
+                StatementMessage.MARKS_MAX);
         for (Mark mark : step.surplus()) {
             Held about = held.get(mark);
             if (about != null && room > 0) {
-                statements.add(ByteString.of(about.statement));
-                about.claims.forEach(claim -> statements.add(ByteString.of(claim.statement())));
-                room -= about.statement.length * (1 + about.claims.size());
+                int first = statements.size();
+                statements.add(about.bytes());
+                about.claims().forEach(claim -> statements.add(claim.bytes()));
+                for (ByteString added : statements.subList(first, statements.size())) {
+                    room -= added.length();
+                }
             }
         }
         return new StatementMessage(nowMillis, List.of(), wanted, step.probes(), step.wanted(), statements);
     }
 
-    /** Whether a neighbour is asked at once for what it announces; else it is remembered. */
-    private boolean asks(PeerId from, Mark mark, long nowMillis) {
-        Long since = asked.get(mark);
-        if (since == null || nowMillis - since > ANSWER_MILLIS) {
-            asked.put(mark, nowMillis);
-            return true;
+    private @Nullable ByteString requested(Neighbour from, Mark mark, long nowMillis) {
+        Recent statement = recent.get(mark);
+        if (statement == null) {
+            Held lock = held.named(mark);
+            return lock == null ? null : lock.bytes();
         }
-        Map<Mark, Long> marks = offered.computeIfAbsent(from, first -> new LinkedHashMap<>());
-        if (marks.size() < OFFERED_MAX) {
-            marks.putIfAbsent(mark, nowMillis);
+        if (from.isLazy) {
+            from.knows(mark);
         }
-        return false;
+        if (statement.isLock() && nowMillis - statement.sinceMillis() > FLOODED_MILLIS) {
+            from.dependsUntilMillis = nowMillis + DEPENDS_MILLIS;
+        }
+        return statement.bytes();
     }
 }

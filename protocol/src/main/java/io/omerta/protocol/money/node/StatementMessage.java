@@ -56,6 +56,14 @@ record StatementMessage(
         }
     }
 
+    static StatementMessage wish(List<Mark> wanted, long nowMillis) {
+        return new StatementMessage(nowMillis, List.of(), wanted, List.of(), List.of(), List.of());
+    }
+
+    static StatementMessage announcement(List<Mark> news, List<Probe> probes, long nowMillis) {
+        return new StatementMessage(nowMillis, news, List.of(), probes, List.of(), List.of());
+    }
+
     boolean isEmpty() {
         return news.isEmpty() && wanted.isEmpty() && probes.isEmpty() && missing.isEmpty() && statements.isEmpty();
     }

@@ -2,14 +2,14 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Jury;
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
-import io.omerta.protocol.money.node.HeldStatements.Held;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,6 +76,9 @@ final class ToldBalances {
     /** Those first that were not asked about for longest. */
     private final Map<PeerId, Doubt> doubts = new LinkedHashMap<>();
 
+    /** Those of them that were unknown to the ledger when last looked at, in the same order. */
+    private final Set<PeerId> unknown = new LinkedHashSet<>();
+
     /** Accounts that were asked about since the last long nap. */
     private final Set<PeerId> compared = new LinkedHashSet<>();
 
@@ -96,15 +99,37 @@ final class ToldBalances {
             return rested;
         }
         if (doubts.size() == ACCOUNTS_MAX) {
-            Optional<PeerId> free =
-                    doubts.keySet().stream().filter(this::isFreeName).findFirst();
+            Optional<PeerId> free = oldestUnknown();
             if (free.isEmpty() && isFreeName(account)) {
                 return false;
             }
-            doubts.remove(free.orElseGet(() -> doubts.keySet().iterator().next()));
+            remove(free.orElseGet(() -> doubts.keySet().iterator().next()));
         }
-        doubts.put(account, new Doubt());
+        putLast(account, new Doubt());
         return true;
+    }
+
+    private void putLast(PeerId account, Doubt doubt) {
+        remove(account);
+        doubts.put(account, doubt);
+        if (isFreeName(account)) {
+            unknown.add(account);
+        }
+    }
+
+    private void remove(PeerId account) {
+        doubts.remove(account);
+        unknown.remove(account);
+    }
+
+    private Optional<PeerId> oldestUnknown() {
+        for (Iterator<PeerId> all = unknown.iterator(); all.hasNext(); all.remove()) {
+            PeerId account = all.next();
+            if (isFreeName(account)) {
+                return Optional.of(account);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Anybody can make up such accounts, so they must not keep this peer from asking about those with money. */
@@ -162,9 +187,9 @@ final class ToldBalances {
                 .limit(most)
                 .toList();
         for (PeerId account : next) {
-            Doubt doubt = Objects.requireNonNull(doubts.remove(account));
+            Doubt doubt = Objects.requireNonNull(doubts.get(account));
             doubt.answers.clear();
-            doubts.put(account, doubt);
+            putLast(account, doubt);
         }
         return next;
     }
@@ -223,7 +248,7 @@ final class ToldBalances {
     private void rest(PeerId account, Doubt doubt, boolean isSame) {
         boolean isDone = isSame || (isFreeName(account) && doubt.differenceMicros == 0);
         if (isDone && node.nowSeconds() >= doubt.watchedUntilSeconds) {
-            doubts.remove(account);
+            remove(account);
         } else if (!differs(account) && node.nowSeconds() >= rebuildsUntilSeconds) {
             doubt.restsUntilSeconds = node.nowSeconds() + REST_SECONDS;
             doubt.tries = isSame ? 0 : doubt.tries;
@@ -380,11 +405,11 @@ final class ToldBalances {
     }
 
     /** Whether the jury has named this lock as the last of its account, and the books lack it. */
-    boolean lacks(Struct lock) {
-        Doubt doubt = doubts.get((PeerId) lock.get(0));
+    boolean lacks(MoneyLock lock) {
+        Doubt doubt = doubts.get(lock.account());
         return doubt != null
                 && doubt.lacked != null
-                && doubt.lacked.equals(node.reader().id(lock))
+                && doubt.lacked.equals(lock.id())
                 && !node.books().isKnown(doubt.lacked);
     }
 }

@@ -2,11 +2,9 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.statement.SignedLock;
-import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -19,27 +17,25 @@ import org.jspecify.annotations.Nullable;
 final class WaitingLines {
     private final WaitingStatements waiting;
     private final Books books;
-    private final StatementReader reader;
 
-    WaitingLines(WaitingStatements waiting, Books books, StatementReader reader) {
+    WaitingLines(WaitingStatements waiting, Books books) {
         this.waiting = waiting;
         this.books = books;
-        this.reader = reader;
     }
 
     /** Whether a lock waits together with all between it and the ledger. */
     boolean hasLine(Hash last) {
-        SignedLock first = waitingLine(last).peekFirst();
+        Statement first = waitingLine(last).peekFirst();
         return first != null
                 && (first.lock().before() == null || knownBefore(first.lock()).isPresent());
     }
 
     /** The waiting locks that lead up to one, the oldest first. */
-    ArrayDeque<SignedLock> waitingLine(Hash last) {
-        ArrayDeque<SignedLock> line = new ArrayDeque<>();
-        Optional<Struct> next = waiting.lock(last);
+    ArrayDeque<Statement> waitingLine(Hash last) {
+        ArrayDeque<Statement> line = new ArrayDeque<>();
+        Optional<Statement> next = waiting.lock(last);
         while (next.isPresent()) {
-            line.push(reader.verifiedLock(next.get()));
+            line.push(next.get());
             next = Optional.ofNullable(line.getFirst().lock().before()).flatMap(waiting::lock);
         }
         return line;
@@ -60,7 +56,7 @@ final class WaitingLines {
     private @Nullable MoneyLock waitingBefore(MoneyLock lock) {
         return Optional.ofNullable(lock.before())
                 .flatMap(waiting::lock)
-                .map(statement -> reader.verifiedLock(statement).lock())
+                .map(Statement::lock)
                 .orElse(null);
     }
 
@@ -71,14 +67,14 @@ final class WaitingLines {
     /** The providers of the locks that wait. */
     Set<PeerId> waitingProviders() {
         Set<PeerId> providers = new TreeSet<>();
-        waiting.locks().forEach(signed -> providers.add((PeerId) ((Struct) signed.get(0)).get(2)));
+        waiting.locks().forEach(signed -> providers.add(signed.lock().provider()));
         return providers;
     }
 
     /** Whose locks wait. */
     List<PeerId> waitingAccounts() {
         return waiting.locks().stream()
-                .map(signed -> (PeerId) ((Struct) signed.get(0)).get(0))
+                .map(signed -> signed.lock().account())
                 .distinct()
                 .toList();
     }

@@ -1,13 +1,14 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.Claim;
+import io.omerta.protocol.money.statement.Statement;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** True statements that may count later: a lock before them is missing, or money. Bounded; the oldest give way. */
@@ -15,23 +16,23 @@ final class WaitingStatements {
     private static final int LOCKS_MAX = 4_096;
 
     /** By their hashes. */
-    private final Map<Hash, Struct> locks = new LinkedHashMap<>();
+    private final Map<Hash, Statement> locks = new LinkedHashMap<>();
 
     /** Their hashes, by the lock that each names as the one before it. */
     private final Map<Hash, List<Hash>> following = new LinkedHashMap<>();
 
     /** Claims on locks that have not come, by lock. */
-    private final Map<Hash, List<Struct>> claims = new LinkedHashMap<>();
+    private final Map<Hash, List<ByteString>> claims = new LinkedHashMap<>();
 
     int size() {
         return locks.size() + claims.size();
     }
 
-    List<Struct> locks() {
+    List<Statement> locks() {
         return List.copyOf(locks.values());
     }
 
-    void add(Hash id, Struct lock) {
+    void add(Hash id, Statement lock) {
         if (locks.size() == LOCKS_MAX) {
             remove(locks.keySet().iterator().next());
         }
@@ -39,7 +40,7 @@ final class WaitingStatements {
         following.computeIfAbsent(before(lock), unknown -> new ArrayList<>(1)).add(id);
     }
 
-    Optional<Struct> lock(Hash id) {
+    Optional<Statement> lock(Hash id) {
         return Optional.ofNullable(locks.get(id));
     }
 
@@ -47,13 +48,14 @@ final class WaitingStatements {
         return locks.containsKey(id);
     }
 
-    /** Whether a lock waits with these very signatures, which were verified when it came. */
-    boolean has(Hash id, Struct lock) {
-        return Objects.equals(lock, locks.get(id));
+    /** The waiting lock with the same bytes, whose signatures are verified already; otherwise the given one. */
+    Statement known(Statement lock) {
+        Statement known = locks.get(lock.lockId());
+        return known != null && known.bytes().equals(lock.bytes()) ? known : lock;
     }
 
     void remove(Hash id) {
-        Struct lock = locks.remove(id);
+        Statement lock = locks.remove(id);
         if (lock == null) {
             return;
         }
@@ -63,29 +65,29 @@ final class WaitingStatements {
         }
     }
 
-    private static Hash before(Struct lock) {
-        return (Hash) ((Struct) lock.get(0)).get(1);
+    private static Hash before(Statement lock) {
+        return (Hash) ((Struct) lock.struct().get(0)).get(1);
     }
 
     /** Locks that wait for this one. */
-    List<Struct> after(Hash lock) {
+    List<Statement> after(Hash lock) {
         return following.getOrDefault(lock, List.of()).stream().map(locks::get).toList();
     }
 
     /** Keeps a claim, unless it is there already or there are too many. */
-    void addClaim(Hash lock, Struct claim) {
+    void addClaim(Hash lock, ByteString claim) {
         if (claims.size() == LOCKS_MAX && !claims.containsKey(lock)) {
             claims.remove(claims.keySet().iterator().next());
         }
-        List<Struct> of = claims.computeIfAbsent(lock, unknown -> new ArrayList<>(1));
+        List<ByteString> of = claims.computeIfAbsent(lock, unknown -> new ArrayList<>(1));
         if (of.size() <= Claim.STEPS && !of.contains(claim)) {
             of.add(claim);
         }
     }
 
     /** Claims that waited for a lock; they wait no more. */
-    List<Struct> takeClaims(Hash lock) {
-        List<Struct> taken = claims.remove(lock);
+    List<ByteString> takeClaims(Hash lock) {
+        List<ByteString> taken = claims.remove(lock);
         return taken == null ? List.of() : taken;
     }
 }

@@ -5,8 +5,7 @@ import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
-import io.omerta.protocol.money.node.HeldStatements.Held;
-import io.omerta.protocol.money.node.HeldStatements.Shown;
+import io.omerta.protocol.money.node.Held.Shown;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -154,7 +153,7 @@ public record Wallet(
     private static Deal deal(MoneyNode node, Held held, boolean isIncome) {
         Books books = node.books();
         Hash id = held.lock.id();
-        Shown closing = held.claims.stream().filter(Shown::isLast).findFirst().orElse(null);
+        Shown closing = held.claims().stream().filter(Shown::isLast).findFirst().orElse(null);
         if (closing == null) {
             boolean isLapsed = node.nowSeconds() + MoneyTerms.HOUR > held.lock.deadlineSeconds();
             return new Deal(

@@ -88,6 +88,11 @@ public final class StatementReader {
         return hashes.id(lock);
     }
 
+    /** Equal for all claims of one kind and worth on a lock. */
+    Hash slot(Claim claim, MoneyLock lock) {
+        return hashes.slot(lock.id(), claim.worthMicros(lock.amountMicros()), claim.isLast());
+    }
+
     /** What a lock says, whoever has signed it. Its times are cut to whole seconds. */
     public MoneyLock lock(Struct lock) {
         PeerId account = (PeerId) lock.get(0);

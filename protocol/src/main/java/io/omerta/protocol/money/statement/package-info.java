@@ -2,7 +2,7 @@
  * What accounts, providers, witnesses and meters sign, as it travels: the structs of {@code shared/money.omt}, whether their
  * signatures are true, and what they mean to the {@link io.omerta.protocol.money.Books}.
  *
- * <p>Imports {@code money}, {@code crypto}, {@code wire} and {@code chain} for its codec.
+ * <p>Imports {@code money}, {@code crypto}, {@code wire}, {@code gossip} for marks and {@code chain} for its codec.
  */
 @NullMarked
 package io.omerta.protocol.money.statement;

@@ -27,7 +27,7 @@ class DelayedNewsTest {
         MoneyMesh mesh = new MoneyMesh(seed, peers);
         for (MoneyMesh.Node node : mesh.nodes) {
             for (int name = 0; name < FREE_NAMES; name++) {
-                node.money.join(freeName(name), mesh.nowMillis);
+                node.join(freeName(name));
             }
         }
         return mesh;

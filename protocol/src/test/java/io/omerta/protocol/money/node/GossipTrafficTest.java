@@ -73,7 +73,10 @@ class GossipTrafficTest {
         for (MoneyMesh.Node node : mesh.nodes) {
             assertEquals(List.of(), node.refusals);
             assertEquals(count, node.money.heldLocks());
-            node.money.held().all().forEach(held -> assertEquals(5, held.claims.size()));
+            node.money
+                    .held()
+                    .all()
+                    .forEach(held -> assertEquals(5, held.claims().size()));
         }
         System.out.printf(Locale.ROOT, "%,d sessions a day: %.1f MB a day for each peer%n", sessionsADay, megabytes);
         return megabytes;

@@ -67,6 +67,7 @@ final class MoneyMesh {
         boolean isAsleep;
         boolean isAnnouncing;
         boolean asks = true;
+        boolean isLazy = true;
         int inviter;
 
         /** Nodes on different sides cannot reach each other. */
@@ -124,7 +125,14 @@ final class MoneyMesh {
                     });
             money.writeTo(this);
             money.start(List.copyOf(journal), nowMillis);
-            neighbours(place).forEach(other -> money.join(peer(other), nowMillis));
+            neighbours(place).forEach(other -> join(peer(other)));
+        }
+
+        void join(PeerId neighbour) {
+            money.join(neighbour, nowMillis);
+            if (isLazy) {
+                money.announceLazilyTo(neighbour);
+            }
         }
 
         void restartFromCheckpoint() {

@@ -300,7 +300,7 @@ class MoneyNodeTest {
         }
         mesh.runMinutes(5);
         mesh.nodes.forEach(node -> assertEquals(
-                65, Objects.requireNonNull(node.money.held(id)).claims.size(), "peer " + node.place));
+                65, Objects.requireNonNull(node.money.held(id)).claims().size(), "peer " + node.place));
     }
 
     @Test
