@@ -66,7 +66,7 @@ public enum Beginning {
         boolean isInTime = ageSeconds <= MoneyTerms.HOUR
                 || books.firm().counts(lock.id())
                 || ageSeconds <= 2L * MoneyTerms.HOUR && mine.counts(lock.id());
-        long hours = isInTime ? 1 : ageSeconds / MoneyTerms.HOUR + 1;
+        long hours = isInTime || !books.terms().has(MoneyRule.RECHECK) ? 1 : ageSeconds / MoneyTerms.HOUR + 1;
         return Price.ofSeconds(hours * MoneyTerms.HOUR, lock.rateMicros(), lock.amountMicros());
     }
 }

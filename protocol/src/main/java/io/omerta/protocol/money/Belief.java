@@ -179,7 +179,8 @@ public final class Belief {
             spares[count++] = witness.equals(consumer) ? 0 : spareMicros(witness, nowSeconds);
         }
         Arrays.sort(spares);
-        for (int i = 0; i < Math.min(count, WITNESSES_IN_COMMON); i++) {
+        int counted = terms.has(MoneyRule.LEAST_TRUSTED) ? Math.min(count, WITNESSES_IN_COMMON) : count;
+        for (int i = 0; i < counted; i++) {
             believed = plus(believed, spares[i]);
         }
         return Math.max(0, riskMicros - believed);

@@ -36,7 +36,8 @@ final class Layer extends Settling {
     Layer(Records records, int hours) {
         super(records);
         this.hours = hours;
-        this.hourSeconds = (long) hours * (records.terms.has(MoneyRule.HOUR) ? MoneyTerms.HOUR : MoneyTerms.HOUR / 3);
+        this.hourSeconds = (records.terms.has(MoneyRule.FIRM) ? hours : 1L)
+                * (records.terms.has(MoneyRule.HOUR) ? MoneyTerms.HOUR : MoneyTerms.HOUR / 3);
     }
 
     Standing standing(HeardLock lock) {
@@ -109,7 +110,7 @@ final class Layer extends Settling {
                 lowerCap(account, lock, standing, claim.worthMicros());
             }
 
-        } else if (!lock.hasRivalBy(end, account) && hourSuffices(lock)) {
+        } else if (!(lock.hasRivalBy(end, account) && records.terms.has(MoneyRule.CONFLICT)) && hourSuffices(lock)) {
             standing.quiet = true;
             changed(account);
         }

@@ -108,7 +108,8 @@ public record MoneyTerms(
         return startSeconds >= graceFromSeconds ? graceSeconds : 0;
     }
 
-    boolean has(MoneyRule rule) {
+    /** Whether a defence is in force. */
+    public boolean has(MoneyRule rule) {
         return rules.contains(rule);
     }
 

@@ -39,7 +39,7 @@ final class Verdict {
     /** The most that was claimed when an hour after the deadline was over, in time or not. */
     static long mostClaimed(MoneyTerms terms, HeardLock lock, long end) {
         long by = terms.has(MoneyRule.LATE) ? end : lock.known().deadlineSeconds() - MoneyTerms.HOUR;
-        long most = 0;
+        long most = terms.has(MoneyRule.RELEASE) ? 0 : lock.known().amountMicros();
         for (ShownClaim claim : lock.claims()) {
             if (claim.heardSeconds() <= by) {
                 most = Math.max(most, claim.worthMicros());

@@ -25,6 +25,17 @@ class BooksFoldingTest {
     private final Books books = fixture.books;
 
     @Test
+    void anAccountThatBuysAgainAfterAnIdleMonthBecomesFirm() {
+        fixture.pay(fixture.hear(lock(1, OWNER, null, 0)));
+        fixture.hear(lock(2, OWNER, id(1), 40 * DAY));
+        books.advance(40 * DAY + HOUR + 600);
+        books.fold();
+        assertFalse(books.isKnown(id(1)));
+        books.advance(40 * DAY + 3 * HOUR);
+        assertTrue(books.reliesAlone(id(2)));
+    }
+
+    @Test
     void aLockIsForgottenADayAfterAllAboutItIsSettledIfTheNextOneCounts() {
         MoneyLock first = fixture.hear(lock(1, OWNER, null, 0));
         fixture.pay(first);

@@ -5,6 +5,7 @@ import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Spending;
@@ -108,6 +109,9 @@ final class Dealings {
         PeerId self = node.identity().peerId();
         if (about.lock.account().equals(self) != about.lock.provider().equals(self)) {
             notedMicros.putIfAbsent(about.lock.id(), 0L);
+        }
+        if (!node.terms().has(MoneyRule.OWN_TRADES) && !StatementReader.isLock(statement)) {
+            node.belief().deal(about.lock.account(), about.lock.amountMicros(), node.nowSeconds());
         }
         node.evidence().convict(about.lock, StatementReader.totals(statement));
         if (contradicts && StatementReader.isLock(statement)) {

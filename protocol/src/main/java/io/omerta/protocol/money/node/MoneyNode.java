@@ -10,6 +10,7 @@ import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Hearsay;
 import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
@@ -280,6 +281,12 @@ public final class MoneyNode {
     List<PeerId> candidates() {
         if (!setup.choices().appointsWitnesses(terms(), Math.max(0, nowSeconds - Presence.CLOCK_SECONDS))) {
             return List.of();
+        }
+        if (!terms().has(MoneyRule.PRESENCE) && presence.neighbours().size() >= MoneyLock.CABAL) {
+            return presence.neighbours().stream()
+                    .sorted()
+                    .limit(MoneyLock.CABAL)
+                    .toList();
         }
         return presence.candidates(identity.peerId(), belief.mostBelieved(nowSeconds), this::weightMicros, nowSeconds);
     }

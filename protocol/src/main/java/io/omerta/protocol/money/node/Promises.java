@@ -2,6 +2,7 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.SignedClaim;
@@ -239,7 +240,7 @@ final class Promises {
                 return Optional.empty();
             }
             promise(before, lock.id());
-        } else if (!promised.equals(lock.id())) {
+        } else if (!promised.equals(lock.id()) && node.terms().has(MoneyRule.SIGN_ONCE)) {
             return Optional.empty();
         }
         return Optional.of((Signature) writer.witnessed(lock.id()).get(1));

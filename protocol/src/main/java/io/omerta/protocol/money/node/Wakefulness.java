@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,11 @@ final class Wakefulness {
     /** Looks whether enough of those that are believed are there. */
     void tick() {
         long now = node.nowSeconds();
-        if (node.presence().isAwake(now, node.anchors().areThere() ? 0 : companions(), node::weightMicros)) {
+        if (node.presence()
+                .isAwake(
+                        now,
+                        node.anchors().areThere() ? 0 : companions(),
+                        node.terms().has(MoneyRule.TRUSTED_CLOCKS) ? node::weightMicros : peer -> 1)) {
             if (!isAwake) {
                 node.write(MoneyEntry.of(Kind.AWAKE, now, MoneyEntry.NOTHING));
                 wake(now);
