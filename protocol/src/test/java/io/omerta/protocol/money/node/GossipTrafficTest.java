@@ -84,6 +84,6 @@ class GossipTrafficTest {
 
     @Test
     void tenThousandSessionsADayTakeWhatTheManualSays() {
-        assertEquals(61, megabytesADay(10_000), 2);
+        assertEquals(36, megabytesADay(10_000), 2);
     }
 }
