@@ -55,7 +55,8 @@ public final class RentingCheck {
         try {
             if (Files.isDirectory(node.images())) {
                 ImageStore images = new ImageStore(node.images());
-                Optional<Image> image = images.find(IMAGE);
+                Optional<Image> image =
+                        images.find(IMAGE).filter(small -> small.architecture() == found.architecture());
                 if (image.isPresent()) {
                     terminal.err().println("booting a guest, which may take half a minute...");
                     return new MachineCheck(

@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import io.omerta.node.platform.Architecture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +26,9 @@ enum Accelerator {
         this.cpu = cpu;
     }
 
-    List<String> options() {
-        return List.of("-accel", option, "-cpu", cpu);
+    List<String> options(Architecture guest) {
+        // Emulating the pointer authentication of "max" makes arm64 guests much slower.
+        return List.of("-accel", option, "-cpu", this == TCG && guest == Architecture.ARM64 ? "cortex-a72" : cpu);
     }
 
     /** As offers name it. */

@@ -1,6 +1,6 @@
 package io.omerta.node.machine;
 
-import io.omerta.node.file.TemporaryFiles;
+import io.omerta.node.platform.Architecture;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -20,10 +19,7 @@ import java.util.stream.Stream;
 final class DebianPackages {
     /** The next step where it cannot be done. */
     static final String ELSEWHERE =
-            "make the image on Debian 12 or 13 for x86_64, and copy the folder \"images\" of that node";
-
-    /** What leads to the newest kernel for virtual machines, on Debian and on Ubuntu. */
-    private static final List<String> KERNELS = List.of("linux-image-cloud-amd64", "linux-image-virtual");
+            "take the image from a provider that you trust, with \"omerta machine image fetch PROVIDER\"";
 
     private static final Pattern OF_KERNEL = Pattern.compile("linux-(image|binary|modules)-[0-9].*");
     private static final Pattern OF_LIBRARY = Pattern.compile("z?lib.*");
@@ -32,13 +28,17 @@ final class DebianPackages {
     private final Path work;
     private final String aptCache;
 
+    private final Architecture architecture;
+    private List<String> aptOptions = List.of();
+
     /** @param work an empty folder */
-    DebianPackages(Path work) {
-        this(work, "apt-cache");
+    DebianPackages(Path work, Architecture architecture) {
+        this(work, architecture, "apt-cache");
     }
 
-    DebianPackages(Path work, String aptCache) {
+    DebianPackages(Path work, Architecture architecture, String aptCache) {
         this.work = work;
+        this.architecture = architecture;
         this.aptCache = aptCache;
     }
 
@@ -47,7 +47,56 @@ final class DebianPackages {
      * @param shallow a package that comes only with the libraries that it names itself
      */
     PackageTree fetch(List<String> programs, String shallow, Consumer<String> say) throws IOException {
-        requireAmd64();
+        if (installedArchitecture().equals(architecture.word())) {
+            try {
+                return download(programs, shallow, say);
+            } catch (IOException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                say.accept(e.getMessage() + "; trying again with current package lists");
+                for (Path stale : fetched()) {
+                    Files.delete(stale);
+                }
+            }
+        }
+        say.accept("fetching the package lists for " + architecture.word());
+        fetchLists();
+        return download(programs, shallow, say);
+    }
+
+    /** Lists in the work folder need no root, and may be for another architecture. */
+    private void fetchLists() throws IOException {
+        Files.createDirectories(work.resolve("lists/partial"));
+        aptOptions = List.of(
+                "-oDir::State::Lists=" + work.resolve("lists"),
+                "-oDir::State::Status=/dev/null",
+                "-oDir::Cache=" + work,
+                "-oDir::Cache::pkgcache=packages.bin",
+                "-oAcquire::Languages=none",
+                "-oAPT::Architecture=" + architecture.word(),
+                "-oAPT::Architectures=" + architecture.word(),
+                "-c",
+                Files.writeString(work.resolve("apt.conf"), "#clear APT::Update;\n")
+                        .toString());
+        List<String> update = new ArrayList<>(List.of("apt-get", "-q", "update"));
+        update.addAll(aptOptions);
+        try {
+            run(update, "the package lists cannot be fetched");
+        } catch (IOException e) {
+            // One broken source fails the update, although the others may have all that is needed.
+            if (needs(kernelPackages(), true, OF_KERNEL).isEmpty()) {
+                throw e;
+            }
+        }
+    }
+
+    /** These lead to the newest kernel for VMs, on Debian and on Ubuntu. */
+    private List<String> kernelPackages() {
+        return List.of("linux-image-cloud-" + architecture.word(), "linux-image-virtual");
+    }
+
+    private PackageTree download(List<String> programs, String shallow, Consumer<String> say) throws IOException {
         Set<String> packages = new LinkedHashSet<>(kernel());
         packages.addAll(programs);
         packages.addAll(needs(programs, true, OF_LIBRARY));
@@ -55,40 +104,36 @@ final class DebianPackages {
         packages.addAll(needs(List.of(shallow), false, OF_LIBRARY));
         say.accept("fetching " + packages.size() + " packages");
         List<String> download = new ArrayList<>(List.of("apt-get", "-q", "download"));
+        download.addAll(aptOptions);
         download.addAll(packages);
-        run(download, "the packages cannot be fetched; \"apt-get update\" may help");
+        run(download, "the packages cannot be fetched");
         Path tree = work.resolve("tree");
         for (Path each : fetched()) {
-            run(List.of("dpkg-deb", "-x", each.toString(), tree.toString()), each + " cannot be taken apart");
+            run(List.of("dpkg-deb", "-x", each.toString(), tree.toString()), each + " cannot be unpacked");
         }
         return new PackageTree(tree);
     }
 
-    private static void requireAmd64() throws IOException {
-        Optional<String> architecture = QemuCheck.output(List.of("dpkg", "--print-architecture"));
-        if (architecture.isEmpty()
-                || QemuCheck.output(List.of("apt-get", "--version")).isEmpty()) {
-            throw new IOException(
-                    "an image is made from Debian's packages, and there is no apt-get here: " + ELSEWHERE);
-        }
-        if (!architecture.get().contains("amd64")) {
-            throw new IOException("machines are of x86_64, and the packages of this computer are for "
-                    + architecture.get().strip() + ": " + ELSEWHERE);
-        }
+    private static String installedArchitecture() throws IOException {
+        return QemuCheck.output(List.of("apt-get", "--version"))
+                .flatMap(apt -> QemuCheck.output(List.of("dpkg", "--print-architecture")))
+                .orElseThrow(() -> new IOException(
+                        "the image is built from Debian's packages, and there is no apt-get here: " + ELSEWHERE))
+                .strip();
     }
 
     List<String> kernel() throws IOException {
-        for (String kernel : KERNELS) {
+        for (String kernel : kernelPackages()) {
             List<String> parts = needs(List.of(kernel), true, OF_KERNEL);
             if (!parts.isEmpty()) {
                 return parts;
             }
         }
-        throw unknown(String.join(" or ", KERNELS));
+        throw unknown(String.join(" or ", kernelPackages()));
     }
 
     private static IOException unknown(String name) {
-        return new IOException("there is no package " + name + "; \"apt-get update\" may help");
+        return new IOException("there is no package " + name + " in the package sources that can be reached");
     }
 
     /** The matching dependencies of packages; empty if apt does not know them. */
@@ -97,6 +142,7 @@ final class DebianPackages {
         if (recursive) {
             command.add("--recurse");
         }
+        command.addAll(aptOptions);
         command.addAll(names);
         try {
             return run(command, "apt-cache failed")
@@ -119,39 +165,6 @@ final class DebianPackages {
                     .sorted()
                     .toList();
         }
-    }
-
-    /** The content of one of the files, unpacked if its name says so. Not every system has xz, but BusyBox does. */
-    byte[] unpacked(Path file, Path busybox) throws IOException {
-        String name = file.toString();
-        String suffix = name.substring(name.lastIndexOf('.'));
-        switch (suffix) {
-            case ".xz" -> run(List.of(busybox.toString(), "unxz", name), cannotRun("BusyBox"));
-            case ".zst" -> run(List.of("zstd", "-dq", name), "the kernel's modules need zstd: apt-get install zstd");
-            default -> {
-                return Files.readAllBytes(file);
-            }
-        }
-        return Files.readAllBytes(Path.of(name.substring(0, name.length() - suffix.length())));
-    }
-
-    /** The libraries that one of the programs loads, as the loader among the files finds them there. */
-    List<Path> libraries(Path program, Path loader) throws IOException {
-        String folders =
-                work.resolve("tree/lib/x86_64-linux-gnu") + ":" + work.resolve("tree/usr/lib/x86_64-linux-gnu");
-        String said = run(
-                List.of(loader.toString(), "--library-path", folders, "--list", program.toString()),
-                cannotRun("the loader of programs"));
-        return Pattern.compile("(?m)^\\s*lib\\S+ => (.+) \\(")
-                .matcher(said)
-                .results()
-                .map(match -> Path.of(match.group(1)))
-                .toList();
-    }
-
-    private String cannotRun(String program) {
-        return program + " does not work in " + work.getParent() + "; if no program may run there, "
-                + TemporaryFiles.REMEDY;
     }
 
     /** Gives what a program has written. */

@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import io.omerta.node.platform.Architecture;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Hash;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a machine starts from: files that are known by their SHA-256, so that it does not matter who has them. */
-public record Image(List<Part> parts) {
+public record Image(List<Part> parts, Architecture architecture) {
     /** What a part is for. */
     public enum Role {
         KERNEL,
@@ -45,6 +46,11 @@ public record Image(List<Part> parts) {
         if (parts.stream().anyMatch(part -> part.bytes() < 1 || part.bytes() > PART_BYTES_MAX)) {
             throw new IllegalArgumentException("a part of an image has 1 byte to 8 GiB");
         }
+    }
+
+    /** An image for amd64. */
+    public Image(List<Part> parts) {
+        this(parts, Architecture.AMD64);
     }
 
     public Optional<Part> part(Role role) {

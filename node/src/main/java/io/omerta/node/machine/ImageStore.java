@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.container.ContainerStart;
 import io.omerta.node.container.ImageReference;
+import io.omerta.node.platform.Architecture;
 import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.io.InputStream;
@@ -194,6 +195,7 @@ public final class ImageStore {
         if (!start.equals(ContainerStart.NONE)) {
             json.set("container", JSON.valueToTree(start));
         }
+        json.put("architecture", image.architecture().word());
         ArrayNode list = json.putArray("parts");
         image.parts().forEach(part -> list.addObject()
                 .put("role", part.role().name().toLowerCase(Locale.ROOT))
@@ -265,13 +267,14 @@ public final class ImageStore {
     private static Image read(Path file) throws IOException {
         List<Image.Part> parts = new ArrayList<>();
         try {
-            for (JsonNode part : JSON.readTree(file.toFile()).path("parts")) {
+            JsonNode json = JSON.readTree(file.toFile());
+            for (JsonNode part : json.path("parts")) {
                 parts.add(new Image.Part(
                         Image.Role.valueOf(part.path("role").asText().toUpperCase(Locale.ROOT)),
                         Hash.of(HexFormat.of().parseHex(part.path("sha256").asText())),
                         part.path("bytes").asLong()));
             }
-            return new Image(parts);
+            return new Image(parts, Architecture.parse(json.path("architecture").asText("amd64")));
         } catch (JsonProcessingException e) {
             throw new IOException(file + ": this is no list of an image's parts; make or add the image again", e);
         } catch (IllegalArgumentException e) {

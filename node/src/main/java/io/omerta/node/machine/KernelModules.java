@@ -1,6 +1,8 @@
 package io.omerta.node.machine;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.compress.compressors.zstandard.ZstdCompressorInputStream;
+import org.tukaani.xz.XZInputStream;
 
 /** The modules that a kernel has to load for some drivers. Releases differ in which are built in, need each other, and are packed. */
 final class KernelModules {
@@ -19,25 +23,18 @@ final class KernelModules {
     /** Among the texts of a module's section ".modinfo". */
     private static final Pattern NEEDS = Pattern.compile("\0depends=([\\w,-]+)\0");
 
-    /** Reads a module as the kernel takes it. */
-    @FunctionalInterface
-    interface Unpacker {
-        byte[] read(Path file) throws IOException;
-    }
-
     private final PackageTree tree;
-    private final Unpacker unpacker;
+
     private final Set<String> known = new HashSet<>();
     private final Map<String, byte[]> modules = new LinkedHashMap<>();
 
-    private KernelModules(PackageTree tree, Unpacker unpacker) {
+    private KernelModules(PackageTree tree) {
         this.tree = tree;
-        this.unpacker = unpacker;
     }
 
     /** Gives the modules by name, each after those that it needs. */
-    static Map<String, byte[]> of(List<String> drivers, PackageTree tree, Unpacker unpacker) throws IOException {
-        KernelModules kernel = new KernelModules(tree, unpacker);
+    static Map<String, byte[]> of(List<String> drivers, PackageTree tree) throws IOException {
+        KernelModules kernel = new KernelModules(tree);
         for (String builtIn : Files.readAllLines(tree.file("modules.builtin"))) {
             kernel.known.add(nameOf(builtIn));
         }
@@ -58,7 +55,7 @@ final class KernelModules {
         if (!known.add(name)) {
             return;
         }
-        byte[] content = unpacker.read(tree.find(file -> nameOf(file).equals(name))
+        byte[] content = unpacked(tree.find(file -> nameOf(file).equals(name))
                 .orElseThrow(() -> PackageTree.lacking("module " + name + " for their kernel")));
         Matcher needs = NEEDS.matcher(new String(content, StandardCharsets.ISO_8859_1));
         if (needs.find()) {
@@ -67,5 +64,14 @@ final class KernelModules {
             }
         }
         modules.put(name, content);
+    }
+
+    private static byte[] unpacked(Path module) throws IOException {
+        try (InputStream file = new BufferedInputStream(Files.newInputStream(module));
+                InputStream content = module.toString().endsWith(".xz")
+                        ? new XZInputStream(file)
+                        : module.toString().endsWith(".zst") ? new ZstdCompressorInputStream(file) : file) {
+            return content.readAllBytes();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.omerta.node.machine;
 
 import io.omerta.node.file.TemporaryFiles;
+import io.omerta.node.platform.Architecture;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,9 @@ public final class MachineTrial {
 
     /** How machines will run here as far as that is known without a guest, in words, with what would make them faster. */
     public static String speed(QemuCheck check) {
+        if (check.architecture() != Architecture.AMD64) {
+            return "at a speed that only a booted guest shows";
+        }
         if (TemporaryFiles.trouble().isPresent()) {
             return "at a speed that cannot be tried without temporary files";
         }
@@ -73,7 +77,7 @@ public final class MachineTrial {
 
     private static List<String> command(QemuCheck check, Accelerator accelerator, Path firmware) {
         List<String> command = new ArrayList<>(List.of(check.program(), "-machine", "pc", "-m", "16"));
-        command.addAll(accelerator.options());
+        command.addAll(accelerator.options(Architecture.AMD64));
         command.addAll(List.of("-nodefaults", "-no-user-config", "-display", "none", "-monitor", "none", "-no-reboot"));
         command.addAll(List.of("-bios", firmware.toString(), "-device", "isa-debug-exit,iobase=0x501,iosize=1"));
         return command;

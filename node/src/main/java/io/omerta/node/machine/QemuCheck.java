@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import io.omerta.node.platform.Architecture;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,8 @@ import java.util.regex.Pattern;
  * @param confined whether it can be kept from seeing other files, processes and networks
  * @param sandboxed whether QEMU can filter its own system calls
  */
-public record QemuCheck(String program, String version, boolean confined, boolean sandboxed) {
+public record QemuCheck(
+        String program, String version, boolean confined, boolean sandboxed, Architecture architecture) {
     private static final Pattern VERSION = Pattern.compile("version ([0-9]+)\\.([0-9]+)");
 
     /** The first version with a network card that is a Unix socket. */
@@ -30,9 +32,7 @@ public record QemuCheck(String program, String version, boolean confined, boolea
     private static final long PATIENCE_SECONDS = 20;
 
     /** What a shell is told so that QEMU is there. */
-    public static final String REMEDY =
-            "on Debian and Ubuntu \"apt-get install qemu-system-x86 bubblewrap\" brings it, on macOS \"brew install"
-                    + " qemu\"";
+    public static final String REMEDY = remedy(Architecture.host());
 
     /** How to get confinement. */
     private static final String CONFINEMENT_REMEDY =
@@ -45,6 +45,11 @@ public record QemuCheck(String program, String version, boolean confined, boolea
         ProbeException(String message) {
             super(message);
         }
+    }
+
+    /** For amd64. */
+    public QemuCheck(String program, String version, boolean confined, boolean sandboxed) {
+        this(program, version, confined, sandboxed, Architecture.AMD64);
     }
 
     /** For a QEMU that has its sandbox. */
@@ -70,15 +75,22 @@ public record QemuCheck(String program, String version, boolean confined, boolea
      * @throws IOException with what is missing and how to get it
      */
     public static QemuCheck find() throws IOException {
-        boolean arm = System.getProperty("os.arch").equals("aarch64");
-        if (arm) {
-            throw new IOException("machines are of x86_64 so far, and this computer is not");
-        }
-        String name = "qemu-system-x86_64";
+        return find(Architecture.host());
+    }
+
+    private static String remedy(Architecture architecture) {
+        return "on Debian and Ubuntu run \"apt-get install qemu-system-"
+                + (architecture == Architecture.AMD64 ? "x86" : "arm")
+                + " bubblewrap\", on macOS \"brew install qemu\"";
+    }
+
+    /** The same for guests of an architecture, which is emulated if it is not this computer's. */
+    public static QemuCheck find(Architecture architecture) throws IOException {
+        String name = "qemu-system-" + architecture.kernelName();
         String program = QemuProbe.locate(name, System.getenv().getOrDefault("PATH", "/usr/bin"))
                 .orElse(name);
         String said = output(List.of(program, "--version"))
-                .orElseThrow(() -> new IOException(program + " is not there: " + REMEDY));
+                .orElseThrow(() -> new IOException(program + " is not there: " + remedy(architecture)));
         Matcher version = VERSION.matcher(said);
         if (!version.find()) {
             throw new IOException(program + " does not say its version, but \"" + said.strip() + "\"");
@@ -89,7 +101,7 @@ public record QemuCheck(String program, String version, boolean confined, boolea
             throw new IOException("QEMU " + major + "." + minor + " is too old: machines need " + MAJOR_MIN + "."
                     + MINOR_MIN + ", which Debian has from 12 on and Ubuntu from 24.04 on");
         }
-        return QemuProbe.run(program, major + "." + minor, "bwrap");
+        return QemuProbe.run(program, major + "." + minor, "bwrap", architecture);
     }
 
     /** @throws IOException if machines can have no disks here, with the remedy */

@@ -1,6 +1,7 @@
 package io.omerta.node.machine;
 
 import io.omerta.node.guest.Addresses;
+import io.omerta.node.platform.Architecture;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The command line of a machine. It has a card, a console on the standard output, what it starts from, all read-only, and
  * perhaps a disk; the program behind it sees its folder and {@code /usr}, no network and no other process.
  */
-record QemuCommand(String program, boolean confined, boolean sandboxed) {
+record QemuCommand(String program, boolean confined, boolean sandboxed, Architecture architecture) {
     private static final List<String> CONFINEMENT = List.of(
             "--unshare-all",
             "--die-with-parent",
@@ -69,8 +70,8 @@ record QemuCommand(String program, boolean confined, boolean sandboxed) {
                     shown(images.file(part), "/" + part.role().name().toLowerCase(Locale.ROOT), command));
         }
         String key = scratch == null ? "" : shown(scratch.key(), "/key", command);
-        command.addAll(List.of(program, "-name", name, "-machine", "q35"));
-        command.addAll(accelerator.options());
+        command.addAll(List.of(program, "-name", name, "-machine", board()));
+        command.addAll(accelerator.options(architecture));
         command.addAll(List.of(
                 "-smp", "" + order.size().cpus(), "-m", "" + order.size().mebibytes()));
         command.addAll(List.of("-nodefaults", "-no-user-config", "-display", "none", "-monitor", "none", "-no-reboot"));
@@ -101,11 +102,15 @@ record QemuCommand(String program, boolean confined, boolean sandboxed) {
             command.add(bubblewrap);
             command.addAll(CONFINEMENT);
         }
-        command.addAll(List.of(program, "-machine", "q35", "-m", "16", "-S"));
-        command.addAll(Accelerator.TCG.options());
+        command.addAll(List.of(program, "-machine", board(), "-m", "16", "-S"));
+        command.addAll(Accelerator.TCG.options(architecture));
         command.addAll(List.of("-nodefaults", "-no-user-config", "-display", "none", "-monitor", "stdio"));
         command.addAll(sandbox());
         return command;
+    }
+
+    private String board() {
+        return architecture == Architecture.AMD64 ? "q35" : "virt,gic-version=max";
     }
 
     private List<String> sandbox() {
@@ -121,14 +126,15 @@ record QemuCommand(String program, boolean confined, boolean sandboxed) {
         return confined ? inside : outside;
     }
 
-    private static List<String> fromKernel(Order order, Map<Image.Role, String> parts, @Nullable ScratchDisk scratch) {
+    private List<String> fromKernel(Order order, Map<Image.Role, String> parts, @Nullable ScratchDisk scratch) {
         String root = parts.get(Image.Role.ROOT);
         List<String> options = new ArrayList<>();
         options.addAll(List.of("-kernel", Objects.requireNonNull(parts.get(Image.Role.KERNEL))));
         options.addAll(List.of("-initrd", Objects.requireNonNull(parts.get(Image.Role.INITRAMFS))));
         options.addAll(List.of(
                 "-append",
-                "console=ttyS0 quiet panic=-1 omerta.ssh=" + order.sshKey()
+                (architecture == Architecture.AMD64 ? "console=ttyS0" : "console=ttyAMA0")
+                        + " quiet panic=-1 omerta.ssh=" + order.sshKey()
                         + (order.number() == Order.ALONE ? "" : " omerta.number=" + order.number())
                         + (root == null ? "" : " omerta.root=1")
                         + (scratch == null ? "" : " omerta.scratch=" + (root == null ? "vda" : "vdb"))));

@@ -72,7 +72,7 @@ public final class QemuMachines implements Machines {
         this.images = images;
         this.orders = orders;
         this.accelerators = accelerators;
-        this.command = new QemuCommand(check.program(), check.confined(), check.sandboxed());
+        this.command = new QemuCommand(check.program(), check.confined(), check.sandboxed(), check.architecture());
     }
 
     /** One machine, from its folder to its end. */
@@ -230,7 +230,15 @@ public final class QemuMachines implements Machines {
 
     @Override
     public Running create(Hash session, Path folder) throws IOException {
-        return boot(session, folder, accelerators.best(), accelerators.isProved(), true);
+        return boot(session, folder, best(), isProved(), true);
+    }
+
+    private Accelerator best() {
+        return command.architecture().isNative() ? accelerators.best() : Accelerator.TCG;
+    }
+
+    private boolean isProved() {
+        return best() == Accelerator.TCG || accelerators.isProved();
     }
 
     /** Boots a machine that has no consumer; the quick accelerator is tried anew, whatever is known of it. */
@@ -316,7 +324,7 @@ public final class QemuMachines implements Machines {
     public record Speed(String accelerator, long bootMillis) {}
 
     public Speed speed() {
-        return new Speed(accelerators.isProved() ? accelerators.best().word() : "", bootMillis);
+        return new Speed(isProved() ? best().word() : "", bootMillis);
     }
 
     /** What keeps machines in their place here, in words. */

@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import io.omerta.node.platform.Architecture;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,20 +17,21 @@ final class QemuProbe {
     private QemuProbe() {}
 
     /** A protection is dropped only if this computer lacks it. Any other failure is an error. */
-    static QemuCheck run(String program, String version, String bubblewrap) throws IOException {
+    static QemuCheck run(String program, String version, String bubblewrap, Architecture architecture)
+            throws IOException {
         boolean confined = failure(List.of(bubblewrap, "--ro-bind", "/", "/", "--unshare-all", "true"))
                 .isEmpty();
-        Optional<String> failure = failure(new QemuCommand(program, confined, true).probe(bubblewrap));
+        Optional<String> failure = failure(new QemuCommand(program, confined, true, architecture).probe(bubblewrap));
         boolean sandboxed = failure.filter(said -> said.contains("-sandbox")).isEmpty();
         if (!sandboxed) {
-            failure = failure(new QemuCommand(program, confined, false).probe(bubblewrap));
+            failure = failure(new QemuCommand(program, confined, false, architecture).probe(bubblewrap));
         }
         if (failure.isPresent()) {
             throw new QemuCheck.ProbeException(program + " does not start"
                     + (confined ? " in bubblewrap, which must be able to mount /proc and shows it only /usr" : "")
                     + " (" + failure.get() + "); correct that, or set machines.kind to none");
         }
-        return new QemuCheck(program, version, confined, sandboxed);
+        return new QemuCheck(program, version, confined, sandboxed, architecture);
     }
 
     private static Optional<String> failure(List<String> command) throws IOException {

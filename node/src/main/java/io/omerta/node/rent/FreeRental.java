@@ -12,6 +12,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,13 @@ final class FreeRental implements Rental {
     @Override
     public synchronized Optional<Payment.Made> made() {
         return made;
+    }
+
+    @Override
+    public synchronized OptionalLong endMillis() {
+        return state.startedMillis == 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(state.startedMillis + state.current.seconds() * 1_000);
     }
 
     @Override

@@ -205,7 +205,8 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         Configuration lock = machine(LOCK, session);
         if (lock != null && lock.state().terminal()) {
             String why = lock.variable("reason") instanceof Text text ? text.text() : "";
-            return new Standing(Stage.OVER, why.isEmpty() ? "nothing came of the lock" : explained(why), 0);
+            return new Standing(
+                    Stage.OVER, why.isEmpty() ? "nothing came of the lock" : explained(why), 0, why.equals(NO_MONEY));
         }
         return refused.contains(session)
                 ? new Standing(Stage.OVER, "the node has too much to do to take a command; try again in a moment", 0)

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +113,8 @@ final class PaidRental implements Rental {
                                 ? "; its last renewal had failed: "
                                         + state.problem.split(";", 2)[0]
                                 : ""),
-                state.paidMicros + last.paidMicros());
+                state.paidMicros + last.paidMicros(),
+                last.lacksMoney());
     }
 
     @Override
@@ -154,8 +156,16 @@ final class PaidRental implements Rental {
                         .orElse(0L);
     }
 
+    @Override
+    public synchronized OptionalLong endMillis() {
+        long started = startedMillis(ports.nowMillis().getAsLong());
+        return started > 0 && payment.metering(state.current.session()).isPresent()
+                ? OptionalLong.of(started + state.current.seconds() * 1_000)
+                : OptionalLong.empty();
+    }
+
     /** When the VM ends unless it is renewed. */
-    private long endMillis(long nowMillis) {
+    private long lockedUntilMillis(long nowMillis) {
         return Math.min(nowMillis + leftMillis(nowMillis), startedMillis(nowMillis) + state.current.seconds() * 1_000);
     }
 
@@ -163,10 +173,9 @@ final class PaidRental implements Rental {
     public synchronized ObjectNode describe(ObjectNode machine) {
         long now = ports.nowMillis().getAsLong();
         machine.put("renewing", isRenewing());
-        long started = startedMillis(now);
-        if (started > 0 && payment.metering(state.current.session()).isPresent()) {
-            machine.put("until", time(started + state.current.seconds() * 1_000))
-                    .put("locked_until", time(endMillis(now)));
+        OptionalLong end = endMillis();
+        if (end.isPresent()) {
+            machine.put("until", time(end.getAsLong())).put("locked_until", time(lockedUntilMillis(now)));
             if (!state.current.isLast()) {
                 machine.put("renews_from", time(now + leftMillis(now) - leadMillis()));
             }
@@ -377,7 +386,7 @@ final class PaidRental implements Rental {
         state.next = null;
         renewal.failed(nowMillis, leftMillis(nowMillis));
         String text = stage(state.current) == Stage.RUNNING
-                ? why + ". Without a renewal it ends at " + time(endMillis(nowMillis))
+                ? why + ". Without a renewal it ends at " + time(lockedUntilMillis(nowMillis))
                 : why;
         if (!why.equals(state.problem)) {
             ports.warn().accept("the VM " + rented.id() + " was not renewed: " + text);

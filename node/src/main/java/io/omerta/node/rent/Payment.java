@@ -41,7 +41,11 @@ public interface Payment {
      * @param problem why nothing came of it, or an empty text
      * @param paidMicros what it has cost, if it is over
      */
-    record Standing(Stage stage, String problem, long paidMicros) {}
+    record Standing(Stage stage, String problem, long paidMicros, boolean lacksMoney) {
+        public Standing(Stage stage, String problem, long paidMicros) {
+            this(stage, problem, paidMicros, false);
+        }
+    }
 
     /** Why no lock can be made now, whoever it is for; or an empty text. */
     default String obstacle() {

@@ -4,11 +4,24 @@ package io.omerta.node.rent;
 public final class RentException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final boolean lacksMoney;
+
     RentException(String message) {
+        this(message, false);
+    }
+
+    RentException(String message, boolean lacksMoney) {
         super(message);
+        this.lacksMoney = lacksMoney;
     }
 
     RentException(String message, Throwable cause) {
         super(message, cause);
+        this.lacksMoney = cause instanceof RentException first && first.lacksMoney;
+    }
+
+    /** Whether the account cannot pay for the rental now. Known only inside the node. */
+    boolean lacksMoney() {
+        return lacksMoney;
     }
 }

@@ -7,6 +7,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -46,6 +47,9 @@ sealed interface Rental permits PaidRental, FreeRental {
 
     /** What the provider has said of the VM, once it runs. */
     Optional<Payment.Made> made();
+
+    /** When the rental ends if every renewal succeeds; empty before the VM runs. */
+    OptionalLong endMillis();
 
     /** The most that the whole rental can cost. */
     long costMicrosMax();

@@ -294,10 +294,12 @@ public final class RentingSteps {
             }
             if (standing.stage().compareTo(Payment.Stage.RUNNING) > 0) {
                 String trouble = trouble(rented); // has the end of the console, which says more than the session does
-                throw new RentException("nothing came of it: "
-                        + (trouble.isEmpty()
-                                ? standing.problem() + cause(standing.problem(), ports.payment())
-                                : trouble));
+                throw new RentException(
+                        "nothing came of it: "
+                                + (trouble.isEmpty()
+                                        ? standing.problem() + cause(standing.problem(), ports.payment())
+                                        : trouble),
+                        standing.lacksMoney());
             }
             if (standing.stage().compareTo(wanted) >= 0) {
                 return;

@@ -176,6 +176,10 @@ public final class Tenant implements AutoCloseable {
         return key;
     }
 
+    long nowMillis() {
+        return ports.nowMillis().getAsLong();
+    }
+
     Letdowns letdowns() {
         return letdowns;
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.platform.Architecture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +31,8 @@ class HostProgramsIT {
     @Test
     void aBubblewrapThatFailsOnlyWithTheRealOptionsIsAnError() throws IOException {
         String bubblewrap = program("bwrap", "case $* in *--proc*) echo 'cannot mount proc' >&2; exit 1; esac");
-        IOException failure =
-                assertThrows(QemuCheck.ProbeException.class, () -> QemuProbe.run("true", "7.2", bubblewrap));
+        IOException failure = assertThrows(
+                QemuCheck.ProbeException.class, () -> QemuProbe.run("true", "7.2", bubblewrap, Architecture.AMD64));
         assertTrue(failure.toString().contains("cannot mount proc"), failure.toString());
     }
 
@@ -39,15 +40,15 @@ class HostProgramsIT {
     void withoutBubblewrapTheSandboxRemains() throws IOException {
         String qemu = Guests.qemu().program();
         assertTrue(Path.of(qemu).isAbsolute());
-        assertEquals(new QemuCheck(qemu, "7.2", false, true), QemuProbe.run(qemu, "7.2", "false"));
+        assertEquals(new QemuCheck(qemu, "7.2", false, true), QemuProbe.run(qemu, "7.2", "false", Architecture.AMD64));
     }
 
     @Test
     void theSandboxIsDroppedOnlyIfQemuRefusesIt() throws IOException {
         String qemu = program("qemu", "case $* in *-sandbox*) echo 'qemu: -sandbox on: not enabled' >&2; exit 1; esac");
-        assertFalse(QemuProbe.run(qemu, "7.2", "false").sandboxed());
+        assertFalse(QemuProbe.run(qemu, "7.2", "false", Architecture.AMD64).sandboxed());
         program("qemu", "case $* in *-sandbox*) exit 137; esac");
-        assertThrows(QemuCheck.ProbeException.class, () -> QemuProbe.run(qemu, "7.2", "false"));
+        assertThrows(QemuCheck.ProbeException.class, () -> QemuProbe.run(qemu, "7.2", "false", Architecture.AMD64));
     }
 
     @ParameterizedTest
@@ -56,7 +57,8 @@ class HostProgramsIT {
         "E: The list is corrupt, apt-cache failed: E: The list is corrupt"
     })
     void aFailureOfAptIsNotAMissingPackage(String said, String reported) throws IOException {
-        DebianPackages packages = new DebianPackages(folder, program("apt-cache", "echo " + said + " >&2; exit 100"));
+        DebianPackages packages =
+                new DebianPackages(folder, Architecture.AMD64, program("apt-cache", "echo " + said + " >&2; exit 100"));
         String message = assertThrows(IOException.class, packages::kernel).toString();
         assertTrue(message.contains(reported), message);
     }

@@ -2,9 +2,10 @@ package io.omerta.node.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.github.luben.zstd.ZstdOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
 
 class KernelModulesTest {
     @TempDir
@@ -28,11 +31,8 @@ class KernelModulesTest {
     }
 
     private Map<String, byte[]> modules(String... drivers) throws IOException {
-        DebianPackages packages = new DebianPackages(work);
-        return KernelModules.of(
-                List.of(drivers),
-                new PackageTree(work.resolve("tree")),
-                file -> packages.unpacked(file, work.resolve("tree/busybox")));
+
+        return KernelModules.of(List.of(drivers), new PackageTree(work.resolve("tree")));
     }
 
     @Test
@@ -54,14 +54,18 @@ class KernelModulesTest {
     @Test
     void whatAPackedOneNeedsIsReadWhenItIsUnpacked() throws IOException {
         file("lib/modules/6/modules.builtin", "");
-        file("lib/modules/6/virtio_net.ko.xz", module("dimlib").replace('\0', '#'));
-        file("lib/modules/6/dimlib.ko", module(""));
-        Path busybox = file("busybox", "#!/bin/sh\n[ $1 = unxz ] && tr '#' '\\000' <\"$2\" >\"${2%.xz}\"\n");
-        assertTrue(busybox.toFile().setExecutable(true));
+        try (OutputStream xz = new XZOutputStream(
+                        Files.newOutputStream(file("lib/modules/6/virtio_net.ko.xz", "")), new LZMA2Options(0));
+                OutputStream zstd =
+                        new ZstdOutputStream(Files.newOutputStream(file("lib/modules/6/dimlib.ko.zst", "")))) {
+            xz.write(module("dimlib").getBytes(StandardCharsets.UTF_8));
+            zstd.write(module("").getBytes(StandardCharsets.UTF_8));
+        }
 
         Map<String, byte[]> modules = modules("virtio_net");
 
         assertEquals(List.of("dimlib", "virtio_net"), List.copyOf(modules.keySet()));
+        assertEquals(module(""), new String(modules.get("dimlib"), StandardCharsets.UTF_8));
         assertEquals(module("dimlib"), new String(modules.get("virtio_net"), StandardCharsets.UTF_8));
     }
 

@@ -247,8 +247,13 @@ class QemuMachinesTest {
             while (machine.answer(SESSION, nonce).isPresent()) {
                 TimeUnit.MILLISECONDS.sleep(20); // until its last answer is too old
             }
+            TimeUnit.SECONDS.sleep(3);
             machine.pause(false);
             assertEquals("Linux\n", ssh(key, forward.port(), "uname"), "it goes on where it stood still");
+            long asked = System.currentTimeMillis() / 1_000;
+            long guest =
+                    Long.parseLong(ssh(key, forward.port(), "sleep 3; date +%s").strip());
+            assertTrue(guest >= asked + 1, "the guest's clock is " + (asked + 3 - guest) + " s behind");
             probes.cancel(false);
             assertFalse(
                     Leftovers.of("omerta-" + SESSION.toHex().substring(0, 16)).isEmpty());
