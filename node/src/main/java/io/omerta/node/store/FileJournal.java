@@ -92,12 +92,12 @@ public final class FileJournal implements Journal, Closeable {
     private static List<byte[]> entries(Path file, @Nullable Path mark) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             ByteBuffer content = content(channel);
-            List<byte[]> entries = new ArrayList<>();
-            JournalScan scan = JournalScan.of(content, entries::add);
+            EntryOffsets offsets = new EntryOffsets();
+            JournalScan scan = JournalScan.of(content, offsets);
             if (scan.damage() != null && (mark == null || !scan.isTorn(content, SyncedMark.read(mark)))) {
                 throw JournalException.damaged(file, scan.goodBytes(), scan.entries(), scan.damage());
             }
-            return entries;
+            return offsets.entriesOf(content);
         } catch (NoSuchFileException e) {
             throw JournalException.foreign(file, "there is no such file");
         } catch (IOException e) {
@@ -112,7 +112,7 @@ public final class FileJournal implements Journal, Closeable {
                 Files.deleteIfExists(successor(file));
                 journal.mark = mark == null ? null : new SyncedMark(mark);
                 if (journal.begin(recovering)) {
-                    journal.replaceBy(journal.snapshot()); // it may be longer than the heap
+                    journal.replace(journal.readAll());
                 }
                 return journal;
             } catch (IOException | JournalException e) {
@@ -248,27 +248,43 @@ public final class FileJournal implements Journal, Closeable {
     /** @throws JournalException if the file was damaged since it was opened */
     @Override
     public List<byte[]> readAll() {
-        List<byte[]> entries = new ArrayList<>();
-        snapshot().forEach(entries::add);
-        return entries;
+        return snapshot().entries();
     }
 
     /** The entries that a journal had at one moment. For any thread, whatever is appended or replaced meanwhile. */
     public interface Snapshot {
         /** @throws JournalException if the file was damaged since it was opened */
         void forEach(Consumer<byte[]> taker);
+
+        /** The same as a list. Those of a long file stay on disk until they are read. */
+        default List<byte[]> entries() {
+            List<byte[]> entries = new ArrayList<>();
+            forEach(entries::add);
+            return entries;
+        }
+    }
+
+    private record Content(Path file, ByteBuffer bytes) implements Snapshot {
+        @Override
+        public void forEach(Consumer<byte[]> taker) {
+            JournalScan scan = JournalScan.of(bytes, taker);
+            if (scan.damage() != null) {
+                throw JournalException.damaged(file, scan.goodBytes(), scan.entries(), scan.damage());
+            }
+        }
+
+        @Override
+        public List<byte[]> entries() {
+            EntryOffsets offsets = new EntryOffsets();
+            forEach(offsets);
+            return offsets.entriesOf(bytes);
+        }
     }
 
     public Snapshot snapshot() {
         requireUsable();
         try {
-            ByteBuffer content = content(channel);
-            return taker -> {
-                JournalScan scan = JournalScan.of(content, taker);
-                if (scan.damage() != null) {
-                    throw JournalException.damaged(file, scan.goodBytes(), scan.entries(), scan.damage());
-                }
-            };
+            return new Content(file, content(channel));
         } catch (IOException e) {
             throw fail("read the journal", e);
         }
@@ -277,17 +293,14 @@ public final class FileJournal implements Journal, Closeable {
     /** Writes a second file and renames it, so that there is a whole journal under the name at every moment. */
     @Override
     public void replace(List<byte[]> entries) {
-        replaceBy(entries::forEach);
-    }
 
-    private void replaceBy(Snapshot entries) {
         requireUsable();
         Path next = successor(file);
         try {
             Files.deleteIfExists(next);
             FileJournal successor = locked(next);
             boolean unused = successor.begin(false);
-            entries.forEach(successor::append);
+            successor.appendAll(entries);
             successor.sync();
             if (mark != null) { // or after a crash the shorter journal would seem to lack its end
                 mark.write(Math.min(mark.read(), successor.bytes()));

@@ -54,6 +54,15 @@ public final class JournalException extends RuntimeException {
                 cause);
     }
 
+    static JournalException statementsUnread(Path folder, IOException cause) {
+        return new JournalException(
+                folder + ": cannot read a stored statement: " + cause.getMessage()
+                        + "; check the disk and restart the node, which restores its statements from the journal",
+                -1,
+                true,
+                cause);
+    }
+
     /** Whether it is worth trying again: the disk is full, say, or another process has the file. */
     public boolean isPassing() {
         return passing;

@@ -1,6 +1,7 @@
 package io.omerta.node.store;
 
 import io.omerta.protocol.chain.Journal;
+import io.omerta.protocol.host.LazyEntries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -86,9 +87,7 @@ public final class ShrinkingJournal implements Journal {
         Throwable failure = done.handle((entries, cause) -> cause).join();
         if (failure == null) {
             long before = bytes;
-            List<byte[]> entries = new ArrayList<>(done.join());
-            entries.addAll(since);
-            replace(entries);
+            replace(LazyEntries.concat(done.join(), since));
             listener.shortened(before, bytes);
         } else {
             rest();

@@ -13,7 +13,7 @@ public sealed interface Input {
      */
     record Start(List<byte[]> journal) implements Input {
         public Start {
-            journal = List.copyOf(journal);
+            journal = LazyEntries.copyOf(journal);
         }
     }
 

@@ -444,6 +444,11 @@ public final class Books {
         return followers(next) > 0;
     }
 
+    /** How many locks the ledger has not forgotten. */
+    public int lockCount() {
+        return records.locks.size();
+    }
+
     /** Whether a lock has come. */
     public boolean isKnown(Hash id) {
         return records.known(id) != null;

@@ -71,7 +71,7 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         BOUND,
         /** The lock of this hash was not covered when the checkpoint was made: 1 after one hour, 2 after two, or their sum. */
         UNCOVERED,
-        /** Ends a checkpoint with such locks; the books were settled up to then. */
+        /** The ledger was settled up to then. 0 ends a checkpoint with such locks; 1 says that expired locks were forgotten. */
         RESUMED,
         /** The owner has named a peer as one to believe: 1; or has taken that back: 0. */
         NAMED,

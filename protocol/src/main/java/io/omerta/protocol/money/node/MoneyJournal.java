@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.chain.Parsed;
+import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.money.Opening;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import io.omerta.protocol.wire.ByteString;
@@ -8,9 +9,18 @@ import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Which part of a peer's money each entry of its journal belongs to, and the fewest entries that stand for all of them. */
 final class MoneyJournal {
+    /** An entry of a checkpoint that is made only when it is written, so that statements stay in their store. */
+    private record Deferred(long seconds, Supplier<MoneyEntry> entry) {
+        static Deferred of(MoneyEntry entry) {
+            return new Deferred(entry.seconds(), () -> entry);
+        }
+    }
+
     private final MoneyNode node;
     private final Hearing hearing;
     private final Wakefulness wakefulness;
@@ -69,7 +79,12 @@ final class MoneyJournal {
                     node.books().bar(Hash.of(entry.statement().toByteArray()), entry.micros());
                 }
             }
-            case RESUMED -> node.books().resume(entry.seconds());
+            case RESUMED -> {
+                node.books().resume(entry.seconds());
+                if (entry.micros() == 1) {
+                    node.foldAgain(entry.seconds());
+                }
+            }
             case NAMED, SILENT -> node.anchors().restore(entry);
             case BOUND -> lockSessions.restore(entry);
             case ASLEEP, AWAKE, ALIVE -> wakefulness.restore(entry);
@@ -77,53 +92,68 @@ final class MoneyJournal {
         }
     }
 
-    /** Entries from which the same money is restored. */
+    /** Entries from which the same money is restored; valid until the node's next input. */
     List<byte[]> checkpoint() {
         node.books().fold();
-        List<MoneyEntry> entries = wakefulness.checkpoint();
+        List<Deferred> entries = new ArrayList<>();
+        Consumer<MoneyEntry> add = entry -> entries.add(Deferred.of(entry));
+        wakefulness.checkpoint().forEach(add);
+        boolean isAnyUncovered = false;
         for (Held on : node.held().all()) {
             if (node.books().isKnown(on.lock.id())) {
                 long backing = node.books()
                         .isBacked(on.lock.id())
                         .map(isBacked -> isBacked ? 1L : 2L)
                         .orElse(0L);
-                entries.add(
-                        new MoneyEntry(Kind.HEARD, on.heardSeconds, ByteString.of(on.statement()), backing, List.of()));
+                entries.add(new Deferred(
+                        on.heardSeconds,
+                        () -> new MoneyEntry(Kind.HEARD, on.heardSeconds, on.bytes(), backing, List.of())));
                 int uncovered = node.books().uncovered(on.lock.id());
                 if (uncovered != 0) {
+                    isAnyUncovered = true;
                     ByteString id = ByteString.of(on.lock.id().toByteArray());
-                    entries.add(new MoneyEntry(Kind.UNCOVERED, on.heardSeconds, id, uncovered, List.of()));
+                    add.accept(new MoneyEntry(Kind.UNCOVERED, on.heardSeconds, id, uncovered, List.of()));
                 }
-                on.claims()
-                        .forEach(claim -> entries.add(
-                                MoneyEntry.of(Kind.HEARD, claim.heardSeconds(), ByteString.of(claim.statement()))));
-                entries.addAll(on.adopted());
+                addClaims(on, Kind.HEARD, entries);
+                on.adopted().forEach(add);
             } else if (on.isAncestor) {
-                entries.add(MoneyEntry.of(Kind.ANCESTOR, on.heardSeconds, ByteString.of(on.statement())));
-                on.claims()
-                        .forEach(claim -> entries.add(MoneyEntry.of(
-                                Kind.ANCESTOR,
-                                Math.max(on.heardSeconds, claim.heardSeconds()),
-                                ByteString.of(claim.statement()))));
+                entries.add(
+                        new Deferred(on.heardSeconds, () -> MoneyEntry.of(Kind.ANCESTOR, on.heardSeconds, on.bytes())));
+                addClaims(on, Kind.ANCESTOR, entries);
             }
         }
-        entries.addAll(node.corrections().checkpoint());
-        entries.sort(Comparator.comparingLong(MoneyEntry::seconds));
-        entries.addAll(promises.checkpoint());
-        entries.addAll(node.dealings().checkpoint());
-        entries.addAll(node.anchors().checkpoint());
-        entries.addAll(node.catchingUp().checkpoint());
-        entries.addAll(carrying.checkpoint());
-        entries.addAll(lockSessions.checkpoint());
-        if (entries.stream().anyMatch(entry -> entry.kind() == Kind.UNCOVERED)) {
-            entries.add(MoneyEntry.of(Kind.RESUMED, node.books().settledSeconds(), MoneyEntry.NOTHING));
+        node.corrections().checkpoint().forEach(add);
+        entries.sort(Comparator.comparingLong(Deferred::seconds));
+        promises.checkpoint().forEach(add);
+        node.dealings().checkpoint().forEach(add);
+        node.anchors().checkpoint().forEach(add);
+        node.catchingUp().checkpoint().forEach(add);
+        carrying.checkpoint().forEach(add);
+        lockSessions.checkpoint().forEach(add);
+        if (isAnyUncovered) {
+            add.accept(MoneyEntry.of(Kind.RESUMED, node.books().settledSeconds(), MoneyEntry.NOTHING));
         }
-        List<byte[]> journal = new ArrayList<>();
-        for (Opening opening : node.books().openings()) {
-            ByteString encoded = ByteString.of(OpeningForm.CODEC.encode(opening));
-            journal.add(MoneyEntry.CODEC.encode(MoneyEntry.of(Kind.OPENED, 0, encoded)));
+        return LazyEntries.concat(
+                openings(),
+                LazyEntries.of(
+                        entries.size(),
+                        i -> MoneyEntry.CODEC.encode(entries.get(i).entry().get())));
+    }
+
+    private static void addClaims(Held on, Kind kind, List<Deferred> entries) {
+        for (int i = 0; i < on.claimCount(); i++) {
+            int index = i;
+            long seconds = Math.max(on.heardSeconds, on.claim(i).heardSeconds());
+            entries.add(new Deferred(
+                    seconds, () -> MoneyEntry.of(kind, seconds, on.claim(index).bytes())));
         }
-        entries.forEach(entry -> journal.add(MoneyEntry.CODEC.encode(entry)));
-        return journal;
+    }
+
+    private List<byte[]> openings() {
+        List<Opening> openings = node.books().openings();
+        return LazyEntries.of(
+                openings.size(),
+                i -> MoneyEntry.CODEC.encode(
+                        MoneyEntry.of(Kind.OPENED, 0, ByteString.ofOwned(OpeningForm.CODEC.encode(openings.get(i))))));
     }
 }

@@ -23,6 +23,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.ValueList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -201,7 +202,11 @@ public final class MoneyNode {
         if (folds) {
             foldedSeconds = nowSeconds;
             belief.allow(Allowance.ofServingMicros(books.awakeSpans(), setup.rateMicros(), nowSeconds));
+            int locks = books.lockCount();
             books.fold();
+            if (books.lockCount() < locks) {
+                write(new MoneyEntry(Kind.RESUMED, nowSeconds, MoneyEntry.NOTHING, 1, List.of()));
+            }
             corrections.forget();
             promises.forget();
             words.forget(lock -> !books.isKnown(lock)
@@ -215,6 +220,12 @@ public final class MoneyNode {
         dealings.look();
         expiry.tick(nowSeconds, folds);
         want(hearing.ancestors().takeRequests());
+    }
+
+    /** Repeats a fold during a restart, which would otherwise need memory for every lock since the last checkpoint. */
+    void foldAgain(long seconds) {
+        books.fold();
+        expiry.tick(seconds, true);
     }
 
     /** Settles what is due. Time never goes back here, whatever the clock does. */
@@ -247,6 +258,11 @@ public final class MoneyNode {
 
     /** A journal from which the same money is restored, without what nothing can follow from any more. */
     public List<byte[]> checkpoint() {
+        return new ArrayList<>(lazyCheckpoint());
+    }
+
+    /** Like {@link #checkpoint}, but statements stay in their store until they are read. Valid until the next input. */
+    public List<byte[]> lazyCheckpoint() {
         return journal.checkpoint();
     }
 
