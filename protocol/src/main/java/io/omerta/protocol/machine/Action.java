@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 abstract class Action {
     abstract void run(Frame frame);
 
-    /** Writes what does the same. */
-    abstract void write(Code code);
-
     static final class Assign extends Action {
         private final int slot;
         private final Node value;
@@ -28,11 +25,6 @@ abstract class Action {
         @Override
         void run(Frame frame) {
             frame.assign(slot, value.value(frame));
-        }
-
-        @Override
-        void write(Code code) {
-            code.frame().push(slot).value(value).call(Store.class, "assign");
         }
     }
 
@@ -48,12 +40,6 @@ abstract class Action {
         @Override
         void run(Frame frame) {
             frame.assign(slot, appended(frame.variable(slot), value, value.present(frame)));
-        }
-
-        @Override
-        void write(Code code) {
-            code.frame().push(slot).frame().push(slot).call(Store.class, "variable");
-            code.constant(value).present(value).call(Action.class, "appended").call(Store.class, "assign");
         }
     }
 
@@ -90,10 +76,6 @@ abstract class Action {
 
         Value[] fields(Frame frame) {
             return literal.values(frame, spare);
-        }
-
-        Code writeFields(Code code) {
-            return literal.writeValues(code, spare);
         }
 
         /** What goes to one peer after the other is signed once. */
@@ -141,11 +123,6 @@ abstract class Action {
             send(frame, target.present(frame), payload.fields(frame));
         }
 
-        @Override
-        void write(Code code) {
-            payload.writeFields(code.constant(this).frame().present(target)).call(Send.class, "send");
-        }
-
         void send(Frame frame, Value to, Value[] content) {
             frame.add(new MachineEffect.Send((PeerId) to, payload.message, payload.body(frame, content)));
         }
@@ -163,11 +140,6 @@ abstract class Action {
         @Override
         void run(Frame frame) {
             send(frame, (ValueList) recipients.present(frame), payload.fields(frame));
-        }
-
-        @Override
-        void write(Code code) {
-            payload.writeFields(code.constant(this).frame().list(recipients)).call(Broadcast.class, "send");
         }
 
         void send(Frame frame, ValueList to, Value[] content) {
@@ -195,11 +167,6 @@ abstract class Action {
         @Override
         void run(Frame frame) {
             append(frame, payload.value(frame));
-        }
-
-        @Override
-        void write(Code code) {
-            code.constant(this).frame().value(payload).call(AppendBlock.class, "append");
         }
 
         void append(Frame frame, Struct body) {

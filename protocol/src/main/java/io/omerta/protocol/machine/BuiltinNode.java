@@ -6,8 +6,6 @@ import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import io.omerta.protocol.wire.ValueMap;
-import java.util.Arrays;
-import org.objectweb.asm.Label;
 
 /** A call of a built-in function. Arguments are evaluated in order, by what the function computes. */
 final class BuiltinNode extends Node {
@@ -23,7 +21,7 @@ final class BuiltinNode extends Node {
     final Type type;
 
     private final Node[] arguments;
-    final Computation computation;
+    private final Computation computation;
 
     BuiltinNode(Builtin builtin, Computation computation, Node[] arguments, Type type, Span span) {
         super(span);
@@ -40,45 +38,6 @@ final class BuiltinNode extends Node {
         } catch (UnanswerableException refusal) {
             throw AnswerType.unanswerable(this, refusal);
         }
-    }
-
-    @Override
-    void writeValue(Code code) {
-        new BuiltinCode(this, code).value();
-    }
-
-    @Override
-    void writeNumber(Code code) {
-        if (!new BuiltinCode(this, code).number()) {
-            super.writeNumber(code);
-        }
-    }
-
-    @Override
-    void writeJump(Code code, boolean when, Label target) {
-        if (!new BuiltinCode(this, code).jump(when, target)) {
-            super.writeJump(code, when, target);
-        }
-    }
-
-    /** The same call of arguments that are the first locals, see {@link #applyTo}. */
-    BuiltinNode ofLocals() {
-        Node[] locals = new Node[arguments.length];
-        Arrays.setAll(
-                locals,
-                i -> arguments[i] instanceof HostBuiltins.OwnChain
-                        ? arguments[i]
-                        : new NameNode.Local(i, arguments[i].span));
-        return new BuiltinNode(builtin, computation, locals, type, span);
-    }
-
-    /** Its value if these are the locals. */
-    Value applyTo(Frame frame, Value[] locals) {
-        Value[] outer = frame.locals;
-        frame.locals = locals;
-        Value result = value(frame);
-        frame.locals = outer;
-        return result;
     }
 
     int count() {

@@ -23,14 +23,6 @@ abstract class CallNode extends Node {
         return values;
     }
 
-    /** Writes a call of an object's method {@code call} with the frame and the values. */
-    final void writeCall(Code code, Object callee) {
-        code.constant(callee)
-                .frame()
-                .array(arguments.length, i -> code.value(arguments[i]))
-                .call(callee.getClass(), "call");
-    }
-
     static final class Declared extends CallNode {
         private final FunctionBody function;
 
@@ -42,15 +34,6 @@ abstract class CallNode extends Node {
         @Override
         Value value(Frame frame) {
             return function.call(frame, values(frame));
-        }
-
-        @Override
-        void writeValue(Code code) {
-            if (function.isRemembered) {
-                writeCall(code, function);
-            } else {
-                code.function(function.generated(), arguments);
-            }
         }
     }
 
@@ -68,11 +51,6 @@ abstract class CallNode extends Node {
         @Override
         Value value(Frame frame) {
             return call(frame, values(frame));
-        }
-
-        @Override
-        void writeValue(Code code) {
-            writeCall(code, this);
         }
 
         Value call(Frame frame, Value[] values) {

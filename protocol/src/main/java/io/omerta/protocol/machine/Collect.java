@@ -12,8 +12,8 @@ final class Collect {
     private final int members;
     private final Threshold threshold;
     private final int voterField;
-    private final @Nullable Expression agreement;
-    private final @Nullable Expression condition;
+    private final @Nullable Node agreement;
+    private final @Nullable Node condition;
     private final int votes;
 
     Collect(
@@ -26,8 +26,8 @@ final class Collect {
         this.members = members;
         this.threshold = new Threshold(threshold, members);
         this.voterField = voterField;
-        this.agreement = agreement == null ? null : Expression.of(agreement);
-        this.condition = condition == null ? null : Expression.condition(condition);
+        this.agreement = agreement;
+        this.condition = condition;
         this.votes = votes;
     }
 
@@ -79,7 +79,7 @@ final class Collect {
         return count.largest() >= needed;
     }
 
-    private static Value agreed(Expression agreement, Frame frame, PeerId voter, Struct vote) {
+    private static Value agreed(Node agreement, Frame frame, PeerId voter, Struct vote) {
         frame.locals[0] = vote;
         frame.sender = voter;
         return agreement.value(frame);

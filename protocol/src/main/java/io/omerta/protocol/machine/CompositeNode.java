@@ -6,7 +6,6 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import org.objectweb.asm.Label;
 
 /** An expression that puts values together. */
 abstract class CompositeNode extends Node {
@@ -29,13 +28,6 @@ abstract class CompositeNode extends Node {
                 values[i] = elements[i].present(frame);
             }
             return list(this, values);
-        }
-
-        @Override
-        void writeValue(Code code) {
-            code.constant(this)
-                    .array(elements.length, i -> code.present(elements[i]))
-                    .call(CompositeNode.class, "list");
         }
     }
 
@@ -72,21 +64,6 @@ abstract class CompositeNode extends Node {
                 values[i] = optional[i] ? value : field(value, i);
             }
             return values;
-        }
-
-        @Override
-        void writeValue(Code code) {
-            writeValues(code.constant(this).constant(shape), 0).call(CompositeNode.class, "struct");
-        }
-
-        Code writeValues(Code code, int spare) {
-            return code.array(fields.length, spare, i -> {
-                if (optional[i]) {
-                    code.value(fields[i]);
-                } else {
-                    code.constant(this).value(fields[i]).push(i).call(RecordLiteral.class, "field");
-                }
-            });
         }
 
         Value field(Value value, int place) {
@@ -129,24 +106,6 @@ abstract class CompositeNode extends Node {
         @Override
         boolean truth(Frame frame) {
             return (condition.truth(frame) ? whenTrue : whenFalse).truth(frame);
-        }
-
-        @Override
-        void writeValue(Code code) {
-            code.either(condition, () -> code.value(whenTrue), () -> code.value(whenFalse));
-        }
-
-        @Override
-        void writeNumber(Code code) {
-            code.either(condition, () -> code.number(whenTrue), () -> code.number(whenFalse));
-        }
-
-        @Override
-        void writeJump(Code code, boolean when, Label target) {
-            code.either(
-                    condition,
-                    () -> whenTrue.writeJump(code, when, target),
-                    () -> whenFalse.writeJump(code, when, target));
         }
     }
 

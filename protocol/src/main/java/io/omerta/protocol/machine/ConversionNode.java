@@ -26,16 +26,6 @@ abstract class ConversionNode extends Node {
         return ofNumber(operand.number(frame));
     }
 
-    @Override
-    void writeValue(Code code) {
-        code.constant(this).value(operand).call(getClass(), "ofValue");
-    }
-
-    @Override
-    void writeNumber(Code code) {
-        code.constant(this).number(operand).call(getClass(), "ofNumber");
-    }
-
     /** An integer as a fraction. */
     static final class Widen extends ConversionNode {
         Widen(Node operand, Span span) {

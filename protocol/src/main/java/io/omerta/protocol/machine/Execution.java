@@ -5,12 +5,12 @@ import org.apiguardian.api.API;
 /** How the guards, actions and functions of a transaction are run. What comes of them is the same. */
 @API(status = API.Status.STABLE)
 public enum Execution {
-    /** By walking their trees. */
+    /** By walking their trees, without caching quorum sizes or the results of properties' functions. */
     INTERPRETED,
 
-    /** By a generated class once they have been used so often that it pays. */
+    /** With those caches. */
     ADAPTIVE,
 
-    /** By a generated class from the first use on. */
+    /** The same as {@link #ADAPTIVE}; kept for compatibility. */
     GENERATED
 }

@@ -3,12 +3,10 @@ package io.omerta.protocol.machine;
 import io.omerta.protocol.language.model.FunctionModel;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.wire.Value;
-import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /** A compiled function. */
-final class FunctionBody extends Tiered {
+final class FunctionBody {
     private final FunctionModel model;
     private final Instruction[] body;
 
@@ -22,9 +20,7 @@ final class FunctionBody extends Tiered {
      * Whether a call looks among the {@link KnownResults} first. One that gives a record does: then the witnesses of a session hold the
      * same object, which is equal to itself at once.
      */
-    final boolean isRemembered;
-
-    private volatile @Nullable MethodHandle generated;
+    private final boolean isRemembered;
 
     FunctionBody(FunctionModel model, Instruction[] body, int height, boolean isCostly) {
         this.isCostly = isCostly;
@@ -46,46 +42,12 @@ final class FunctionBody extends Tiered {
     }
 
     Value compute(Frame frame, Value[] arguments) {
+        frame.work(model.span());
         Value[] outer = frame.locals;
-        frame.locals = arguments;
-        Routine routine = routine(frame);
-        Value result = routine == null ? interpret(frame) : (Value) routine.run(frame);
+        frame.locals = Arrays.copyOf(arguments, model.locals());
+        Arrays.fill(frame.locals, arguments.length, model.locals(), Value.Absent.INSTANCE);
+        Value result = Instruction.runAll(body, frame);
         frame.locals = outer;
         return result == null ? Value.Absent.INSTANCE : result;
-    }
-
-    /** The arguments are the frame's locals; the function's variables follow them. */
-    private @Nullable Value interpret(Frame frame) {
-        frame.work(model.span());
-        int parameters = frame.locals.length;
-        frame.locals = Arrays.copyOf(frame.locals, model.locals());
-        Arrays.fill(frame.locals, parameters, model.locals(), Value.Absent.INSTANCE);
-        return Instruction.runAll(body, frame);
-    }
-
-    /** The same function for generated code to call, with a frame and the arguments. */
-    MethodHandle generated() {
-        MethodHandle handle = generated;
-        if (handle == null) {
-            handle = GeneratedClass.function(model.parameters().size(), this::writeBody);
-            generated = handle;
-        }
-        return handle;
-    }
-
-    @Override
-    void write(Code code) {
-        Node[] arguments = new Node[model.parameters().size()];
-        Arrays.setAll(arguments, i -> new NameNode.Local(i, model.span()));
-        code.function(generated(), arguments).leave();
-    }
-
-    private void writeBody(Code code) {
-        code.work(model.span());
-        for (int local = model.parameters().size(); local < model.locals(); local++) {
-            code.constant(Value.Absent.INSTANCE).setLocal(local);
-        }
-        Instruction.writeAll(body, code);
-        code.constant(Value.Absent.INSTANCE).leave();
     }
 }

@@ -23,15 +23,6 @@ abstract class Instruction {
         return null;
     }
 
-    /** Writes what does the same, and returns from the method where this gives a result. */
-    abstract void write(Code code);
-
-    static void writeAll(Instruction[] instructions, Code code) {
-        for (Instruction instruction : instructions) {
-            instruction.write(code);
-        }
-    }
-
     static final class Return extends Instruction {
         private final Node value;
 
@@ -42,11 +33,6 @@ abstract class Instruction {
         @Override
         Value run(Frame frame) {
             return value.value(frame);
-        }
-
-        @Override
-        void write(Code code) {
-            code.value(value).leave();
         }
     }
 
@@ -64,11 +50,6 @@ abstract class Instruction {
         Value run(Frame frame) {
             frame.locals[local] = value.value(frame);
             return null;
-        }
-
-        @Override
-        void write(Code code) {
-            code.value(value).setLocal(local);
         }
     }
 
@@ -91,13 +72,6 @@ abstract class Instruction {
             frame.locals[local] =
                     with(Node.required(target, index), checked(target, index.present(frame)), value.present(frame));
             return null;
-        }
-
-        @Override
-        void write(Code code) {
-            code.constant(this).local(local).constant(index).call(Node.class, "required");
-            code.constant(this).local(local).present(index).call(SetElement.class, "checked");
-            code.present(value).call(SetElement.class, "with").setLocal(local);
         }
 
         Value checked(Value target, Value key) {
@@ -157,15 +131,6 @@ abstract class Instruction {
                 }
             }
             return null;
-        }
-
-        @Override
-        void write(Code code) {
-            int list = code.present(iterable).call(ForEach.class, "over").store(ValueList.class);
-            code.each(
-                    list,
-                    iterable.span,
-                    element -> writeAll(body, code.load(element).setLocal(local)));
         }
 
         static ValueList over(Value iterable) {

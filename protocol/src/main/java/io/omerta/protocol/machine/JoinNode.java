@@ -19,9 +19,4 @@ final class JoinNode extends Node {
         Value first = left.present(frame);
         return NumberBuiltins.join(this, first, right.present(frame));
     }
-
-    @Override
-    void writeValue(Code code) {
-        code.constant(this).present(left).present(right).call(NumberBuiltins.class, "join");
-    }
 }

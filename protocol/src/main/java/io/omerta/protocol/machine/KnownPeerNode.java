@@ -5,7 +5,6 @@ import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
-import org.objectweb.asm.Label;
 
 /**
  * A short way to {@code READ(peer, "head_hash") != null}, by which machines ask whether they know a peer: a simulation makes the chain
@@ -41,11 +40,6 @@ final class KnownPeerNode extends TruthNode {
     @Override
     boolean truth(Frame frame) {
         return isKnown(frame, peer.value(frame));
-    }
-
-    @Override
-    void writeJump(Code code, boolean when, Label target) {
-        code.frame().value(peer).call(KnownPeerNode.class, "isKnown").jumpIf(when, target);
     }
 
     static boolean isKnown(Frame frame, Value peer) {

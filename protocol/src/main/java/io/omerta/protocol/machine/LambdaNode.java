@@ -33,9 +33,4 @@ final class LambdaNode extends Node {
     Value value(Frame frame) {
         throw new IllegalStateException("a lambda is applied, not evaluated");
     }
-
-    @Override
-    void writeValue(Code code) {
-        throw new IllegalStateException("a lambda is applied, not evaluated");
-    }
 }

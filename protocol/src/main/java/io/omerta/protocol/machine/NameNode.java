@@ -9,12 +9,6 @@ abstract class NameNode extends Node {
         super(span);
     }
 
-    /** What needs no local is asked of the node itself. */
-    @Override
-    void writeValue(Code code) {
-        code.constant(this).frame().call(getClass(), "value");
-    }
-
     static final class Constant extends NameNode {
         final Value value;
 
@@ -26,11 +20,6 @@ abstract class NameNode extends Node {
         @Override
         Value value(Frame frame) {
             return value;
-        }
-
-        @Override
-        void writeValue(Code code) {
-            code.constant(value);
         }
     }
 
@@ -46,11 +35,6 @@ abstract class NameNode extends Node {
         Value value(Frame frame) {
             return frame.variable(slot);
         }
-
-        @Override
-        void writeValue(Code code) {
-            code.frame().push(slot).call(Store.class, "variable");
-        }
     }
 
     static final class Local extends NameNode {
@@ -64,11 +48,6 @@ abstract class NameNode extends Node {
         @Override
         Value value(Frame frame) {
             return frame.locals[index];
-        }
-
-        @Override
-        void writeValue(Code code) {
-            code.local(index);
         }
     }
 

@@ -3,12 +3,10 @@ package io.omerta.protocol.machine;
 import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import org.objectweb.asm.Label;
 
 /**
  * A compiled expression. Each node has three entry points, so that numbers and truth values pass between nodes unboxed;
- * a node overrides those that it can answer without making a {@link Value}. For each of them it can write the
- * instructions that do the same, see {@link Code}.
+ * a node overrides those that it can answer without making a {@link Value}.
  */
 abstract class Node {
     final Span span;
@@ -33,19 +31,6 @@ abstract class Node {
     /** The value, which must not be {@code null}. */
     final Value present(Frame frame) {
         return required(value(frame), this);
-    }
-
-    /** Writes what pushes {@link #value}. */
-    abstract void writeValue(Code code);
-
-    /** Writes what pushes {@link #number}. */
-    void writeNumber(Code code) {
-        code.value(this).constant(this).call(Node.class, "asNumber");
-    }
-
-    /** Writes what jumps if {@link #truth} is the given one. */
-    void writeJump(Code code, boolean when, Label target) {
-        code.value(this).constant(this).call(Node.class, "asTruth").jumpIf(when, target);
     }
 
     static long asNumber(Value value, Node at) {

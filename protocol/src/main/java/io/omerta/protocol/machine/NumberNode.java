@@ -35,13 +35,6 @@ abstract class NumberNode extends Node {
         return type == Type.Scalar.TIMESTAMP ? time(number) : integer(number);
     }
 
-    /** Writes what makes the number on the stack a value of a numeric type. */
-    static void writeBoxing(Code code, Type type) {
-        code.call(
-                NumberNode.class,
-                type == Type.Scalar.FIXED ? "fraction" : type == Type.Scalar.TIMESTAMP ? "time" : "integer");
-    }
-
     static Value integer(long number) {
         return number >= 0 && number < SMALL.length ? SMALL[(int) number] : new Value.Int(number);
     }
@@ -52,14 +45,6 @@ abstract class NumberNode extends Node {
 
     static Value time(long millis) {
         return new Value.Timestamp(millis);
-    }
-
-    @Override
-    abstract void writeNumber(Code code);
-
-    @Override
-    void writeValue(Code code) {
-        writeBoxing(code.number(this), type);
     }
 
     /** Two operands, evaluated from left to right. */
@@ -80,11 +65,6 @@ abstract class NumberNode extends Node {
         }
 
         abstract long compute(long a, long b);
-
-        @Override
-        void writeNumber(Code code) {
-            code.constant(this).number(left).number(right).call(getClass(), "compute");
-        }
     }
 
     static final class Sum extends Binary {
@@ -170,11 +150,6 @@ abstract class NumberNode extends Node {
         long number(Frame frame) {
             return Arithmetic.negation(this, operand.number(frame));
         }
-
-        @Override
-        void writeNumber(Code code) {
-            code.constant(this).number(operand).call(Arithmetic.class, "negation");
-        }
     }
 
     /** A time: the epoch is the least. */
@@ -189,11 +164,6 @@ abstract class NumberNode extends Node {
         @Override
         long number(Frame frame) {
             return sinceEpoch(millis.number(frame));
-        }
-
-        @Override
-        void writeNumber(Code code) {
-            code.constant(this).number(millis).call(Time.class, "sinceEpoch");
         }
 
         long sinceEpoch(long number) {

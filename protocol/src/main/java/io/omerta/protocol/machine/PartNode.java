@@ -37,11 +37,6 @@ abstract class PartNode extends Node {
             return of(target.value(frame), target, place);
         }
 
-        @Override
-        void writeValue(Code code) {
-            code.value(target).constant(target).push(place).call(Field.class, isSignature ? "of" : "inPlace");
-        }
-
         static Value of(Value record, Node at, int place) {
             if (record instanceof Struct struct && place >= struct.size()) {
                 throw unsigned(struct, at);
@@ -74,11 +69,6 @@ abstract class PartNode extends Node {
             return of((ValueList) target.present(frame), index.number(frame));
         }
 
-        @Override
-        void writeValue(Code code) {
-            code.constant(this).list(target).number(index).call(ListElement.class, "of");
-        }
-
         Value of(ValueList list, long place) {
             return list.get(requireIndex(this, place, list.size()));
         }
@@ -96,11 +86,6 @@ abstract class PartNode extends Node {
         @Override
         Value value(Frame frame) {
             return of(target.present(frame), key.present(frame));
-        }
-
-        @Override
-        void writeValue(Code code) {
-            code.present(target).present(key).call(MapElement.class, "of");
         }
 
         static Value of(Value map, Value key) {

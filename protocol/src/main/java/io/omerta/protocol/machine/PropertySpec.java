@@ -28,13 +28,13 @@ public final class PropertySpec {
 
     private final PropertyModel model;
     private final long deadlineMillis;
-    private final Expression condition;
+    private final Node condition;
     private final List<MachineSpec> machines;
 
     private PropertySpec(PropertyModel model, long deadlineMillis, Node condition, List<MachineSpec> machines) {
         this.model = model;
         this.deadlineMillis = deadlineMillis;
-        this.condition = Expression.condition(condition);
+        this.condition = condition;
         this.machines = machines;
     }
 
@@ -80,7 +80,7 @@ public final class PropertySpec {
     }
 
     Verdict evaluate(Frame frame, RoleViews views) {
-        frame.begin(views.in(condition.node), model.locals());
+        frame.begin(views.in(condition), model.locals());
         try {
             return condition.truth(frame) ? HOLDS : VIOLATED;
         } catch (EvaluationFault evaluation) {

@@ -2,7 +2,7 @@ package io.omerta.protocol.machine;
 
 import java.util.List;
 
-/** Takes a step, and lets the interpreter take it again with the same answers: both must ask and do the same. */
+/** Takes a step, and repeats it without caches but with the same answers: both must ask and do the same. */
 public final class Referee {
     private final Stepper player;
     private final Stepper interpreter = new Stepper(Execution.INTERPRETED);
@@ -44,7 +44,7 @@ public final class Referee {
     }
 
     private static IllegalStateException difference(Configuration from, String how) {
-        return new IllegalStateException("generated code differs from the interpreter in a step from "
+        return new IllegalStateException("the fast engine differs from the reference in a step from "
                 + from.actor().name() + "." + from.state().name() + ": " + how);
     }
 }

@@ -13,14 +13,14 @@ final class Threshold {
 
     private record Known(long needed, int work) {}
 
-    private final Expression expression;
+    private final Node expression;
 
     /** By the number of members; empty if anything else may matter. */
     private final @Nullable Known[] known;
 
     /** @param members slot of the variable that holds them */
     Threshold(Node node, int members) {
-        this.expression = Expression.of(node);
+        this.expression = node;
         this.known = new Known[readsOnlyLengthOf(members, node) ? MEMBERS_MAX + 1 : 0];
     }
 
@@ -35,7 +35,7 @@ final class Threshold {
     }
 
     Node node() {
-        return expression.node;
+        return expression;
     }
 
     /** @param members how many there are; 0 also stands for {@code null} */

@@ -2,7 +2,6 @@ package io.omerta.protocol.machine;
 
 import io.omerta.protocol.language.model.TransitionModel;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Label;
 
 /** A compiled transition. */
 final class Transition {
@@ -41,15 +40,6 @@ final class Transition {
         return collect != null ? collect.isReached(frame) : timer == NO_TIMER || frame.hasExpired(timer);
     }
 
-    /** Writes what jumps if it is no {@link #isCandidate candidate}. */
-    void writeUnlessCandidate(Code code, Label target) {
-        if (collect != null) {
-            code.constant(collect).frame().call(Collect.class, "isReached").jumpIf(false, target);
-        } else if (timer != NO_TIMER) {
-            code.frame().push(timer).call(Frame.class, "hasExpired").jumpIf(false, target);
-        }
-    }
-
     /** What taking a transition does. */
     static final class Branch {
         final int to;
@@ -74,14 +64,6 @@ final class Transition {
                 action.run(frame);
             }
             return this;
-        }
-
-        void write(Code code) {
-            code.frame().constant(moved).call(Frame.class, "add");
-            for (Action action : actions) {
-                action.write(code);
-            }
-            code.constant(this).leave();
         }
     }
 }

@@ -3,8 +3,6 @@ package io.omerta.protocol.machine;
 import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.language.tree.BinaryOperator;
 import io.omerta.protocol.wire.Value;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.Opcodes;
 
 /** An expression whose result is computed as a truth value. */
 abstract class TruthNode extends Node {
@@ -18,23 +16,6 @@ abstract class TruthNode extends Node {
     @Override
     final Value value(Frame frame) {
         return boxed(truth(frame));
-    }
-
-    @Override
-    abstract void writeJump(Code code, boolean when, Label target);
-
-    @Override
-    void writeValue(Code code) {
-        code.truth(this).call(TruthNode.class, "boxed");
-    }
-
-    /** @param decisive the truth of the left operand that makes the right one needless */
-    private static void writeShortCircuit(
-            Code code, Node left, Node right, boolean decisive, boolean when, Label target) {
-        Label end = new Label();
-        left.writeJump(code, decisive, decisive == when ? target : end);
-        right.writeJump(code, when, target);
-        code.mark(end);
     }
 
     static Value boxed(boolean truth) {
@@ -59,17 +40,6 @@ abstract class TruthNode extends Node {
         boolean truth(Frame frame) {
             Value value = left.value(frame);
             return Value.areEqual(value, right.value(frame)) == expected;
-        }
-
-        @Override
-        void writeJump(Code code, boolean when, Label target) {
-            code.value(left);
-            if (right instanceof NameNode.Constant constant && constant.value instanceof Value.Absent) {
-                code.isAbsent();
-            } else {
-                code.value(right).call(Value.class, "areEqual");
-            }
-            code.jumpIf(when == expected, target);
         }
     }
 
@@ -96,13 +66,6 @@ abstract class TruthNode extends Node {
             long b = right.number(frame);
             return a < b ? less : a > b ? greater : equal;
         }
-
-        @Override
-        void writeJump(Code code, boolean when, Label target) {
-            boolean orEqual = equal == when;
-            int jump = less == when ? (orEqual ? Opcodes.IFLE : Opcodes.IFLT) : (orEqual ? Opcodes.IFGE : Opcodes.IFGT);
-            code.number(left).number(right).op(Opcodes.LCMP).jump(jump, target);
-        }
     }
 
     static final class And extends TruthNode {
@@ -118,11 +81,6 @@ abstract class TruthNode extends Node {
         @Override
         boolean truth(Frame frame) {
             return left.truth(frame) && right.truth(frame);
-        }
-
-        @Override
-        void writeJump(Code code, boolean when, Label target) {
-            writeShortCircuit(code, left, right, false, when, target);
         }
     }
 
@@ -140,11 +98,6 @@ abstract class TruthNode extends Node {
         boolean truth(Frame frame) {
             return left.truth(frame) || right.truth(frame);
         }
-
-        @Override
-        void writeJump(Code code, boolean when, Label target) {
-            writeShortCircuit(code, left, right, true, when, target);
-        }
     }
 
     static final class Not extends TruthNode {
@@ -158,11 +111,6 @@ abstract class TruthNode extends Node {
         @Override
         boolean truth(Frame frame) {
             return !operand.truth(frame);
-        }
-
-        @Override
-        void writeJump(Code code, boolean when, Label target) {
-            operand.writeJump(code, !when, target);
         }
     }
 }

@@ -4,10 +4,10 @@
  * configuration, the input and the surroundings; what it asks for is returned, not done. A host that has no use for earlier
  * configurations steps a {@link io.omerta.protocol.machine.RunningMachine} in place.
  *
- * <p>Guards, actions and functions are trees of nodes. Each node interprets itself and can write the bytecode that does the same:
- * what is used often gets a class ({@code Tiered}), and a {@link io.omerta.protocol.machine.Referee} holds the two against each other.
+ * <p>Guards, actions and functions are trees of nodes. Each node interprets itself. Costly results are cached, and a
+ * {@link io.omerta.protocol.machine.Referee} compares steps with and without the caches.
  *
- * <p>Imports {@code language.model}, {@code wire}, {@code crypto} and ASM. The simulator, the explorer and the node run
+ * <p>Imports {@code language.model}, {@code wire} and {@code crypto}. The simulator, the explorer and the node run
  * this and nothing else.
  */
 @NullMarked

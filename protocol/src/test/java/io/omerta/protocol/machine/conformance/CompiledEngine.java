@@ -41,7 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The engine that everybody else runs, in the terms of the suite: generated code, and the interpreter beside it. */
+/** The engine that everybody else runs, in the terms of the suite: compared with the reference at every step. */
 final class CompiledEngine implements Engine.Run {
     static final Engine ENGINE = new Engine() {
         @Override

@@ -1,10 +1,8 @@
 package io.omerta.protocol.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.check.ImportSource;
@@ -15,8 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Where generated code and remembered results end, and that the referee notices a difference. */
-class GeneratedCodeTest {
+/** Where remembered results end, and that the referee notices a difference. */
+class RefereeTest {
     private static final MachineInput GO = go(3);
 
     private final TestSurroundings surroundings = new TestSurroundings();
@@ -44,34 +42,14 @@ class GeneratedCodeTest {
                 .machine("Counter");
     }
 
-    private boolean isGenerated(MachineSpec machine, Execution execution) {
-        return machine.states[0].onTrigger[0].routine(
-                        new Frame(execution, surroundings, new Value[0], new Value[0], List.of()))
-                != null;
-    }
-
     @Test
-    void aTransitionGetsAClassWhenItIsTakenOften() {
-        MachineSpec machine = machine("total = LENGTH(xs)");
-        assertFalse(isGenerated(machine, Execution.ADAPTIVE));
-        for (int i = 0; i < 3000; i++) {
-            assertEquals(
-                    new Value.Int(3),
-                    machine.step(machine.initial(), GO, surroundings).next().variable("total"));
-        }
-        assertTrue(isGenerated(machine, Execution.ADAPTIVE));
-        assertFalse(isGenerated(machine, Execution.INTERPRETED));
-    }
-
-    @Test
-    void whatIsTooLongForAMethodStaysWithTheInterpreter() {
+    void aLongTransitionRunsToItsEnd() {
         MachineSpec machine = machine("total = 0\n" + "total = total + 1\n".repeat(600));
         assertEquals(
                 new Value.Int(600),
                 referee.step(new RunningMachine(machine), GO, surroundings)
                         .after()
                         .variable("total"));
-        assertFalse(isGenerated(machine, Execution.GENERATED));
     }
 
     @Test
