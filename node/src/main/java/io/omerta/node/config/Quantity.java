@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Values as people write them. Each method throws {@link IllegalArgumentException} with what is allowed. */
-final class Quantity {
+public final class Quantity {
     private static final Pattern WITH_UNIT = Pattern.compile("([0-9]{1,12}) ?([A-Za-z]+)");
 
     /** Half of a node's connections: the rest is for those who seek it. */
@@ -138,7 +138,7 @@ final class Quantity {
         throw new IllegalArgumentException("a share is written like \"10 %\", in whole per cent from 0 to " + most);
     }
 
-    static long millis(String text) {
+    public static long millis(String text) {
         return inUnits(text, MILLIS, "a duration is written like \"15 s\", in ms, s, min, h or d");
     }
 
@@ -157,7 +157,10 @@ final class Quantity {
         if (unit == null || number == 0) {
             throw new IllegalArgumentException(allowed + ", and at least 1");
         }
-        return Math.multiplyExact(number, unit);
+        if (number > Long.MAX_VALUE / unit) {
+            throw new IllegalArgumentException(allowed + ", and this number is too large");
+        }
+        return number * unit;
     }
 
     static <E extends Enum<E>> E member(Class<E> type, String text) {
