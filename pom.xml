@@ -75,7 +75,6 @@
     <reactor.version>3.9.1</reactor.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <batik.version>1.19</batik.version>
-    <asm.version>9.9.1</asm.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <netty.version>4.2.20.Final</netty.version>
     <logback.version>1.5.18</logback.version>
@@ -127,7 +126,6 @@
       <!-- LSP4J asks for a range of versions. -->
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
-      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>${netty.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>

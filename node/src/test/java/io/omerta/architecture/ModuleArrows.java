@@ -62,8 +62,7 @@ record ModuleArrows(String root) {
             "org.jspecify",
             "org.apiguardian",
             "org.bouncycastle",
-            "com.fasterxml.jackson.core",
-            "org.objectweb.asm");
+            "com.fasterxml.jackson.core");
 
     /** One rule for each module, then one that leaves no class outside the modules. */
     List<ArchRule> rules() {

@@ -7,13 +7,13 @@ import org.apiguardian.api.API;
 /** How nodes run their sessions. What they do and send is the same with each. */
 @API(status = API.Status.STABLE)
 public enum Engine {
-    /** Generated code where it pays, and messages as objects where a host hands them over. One session in 128 is compared at first. */
+    /** Cached results, and messages as objects where a host hands them over. One session in 128 is compared at first. */
     FAST(Execution.ADAPTIVE, 128),
 
     /** The interpreter, and every message is read from its bytes and verified. */
     REFERENCE(Execution.INTERPRETED, 0),
 
-    /** Generated code throughout; every step and every message is compared with what the reference makes of it. */
+    /** Cached results; every step and every message is compared with what the reference makes of it. */
     COMPARED(Execution.GENERATED, 1);
 
     /** A compared session costs as much as six others, and after so many machines most transitions have been compared. */
