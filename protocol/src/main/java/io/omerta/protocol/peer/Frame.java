@@ -30,7 +30,9 @@ public record Frame(Kind kind, Parcel content) {
         /** Statements of money of version 2; peers of earlier versions ignore them. Tags 5 and 6 are taken. */
         MONEY(7, 3 << 18),
         /** A {@link ChainPage} of the sender's own chain that nobody has asked for; peers of earlier versions ignore it. */
-        NEW_BLOCKS(8, ChainSegment.ENCODED_BYTES_MAX + 256);
+        NEW_BLOCKS(8, ChainSegment.ENCODED_BYTES_MAX + 256),
+        /** The {@link Feature}s that the sender offers; older releases ignore it. */
+        FEATURES(9, Negotiation.PAYLOAD_BYTES_MAX);
 
         private final byte tag;
         private final int payloadBytesMax;

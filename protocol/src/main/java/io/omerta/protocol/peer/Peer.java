@@ -166,6 +166,11 @@ public final class Peer implements Machine {
         return Optional.ofNullable(parts.money).map(MoneyPart::node);
     }
 
+    /** Whether both ends of the link to a neighbour have offered a feature. */
+    public boolean uses(PeerId neighbour, Feature feature) {
+        return parts.negotiation.uses(neighbour, feature);
+    }
+
     /** The height up to which the chain of another is known, -1 if it is not. */
     public long knows(PeerId owner) {
         Chain known = parts.chains.end(owner);
@@ -319,7 +324,16 @@ public final class Peer implements Machine {
             case MONEY -> receiveMoney(from.get(), frame.content(), turn);
             case CHAIN_PAGE -> parts.exchange.receivePage(from.get(), frame.payload(), turn.nowMillis(), turn);
             case NEW_BLOCKS -> receiveNewBlocks(from.get(), frame.payload(), turn);
+            case FEATURES -> receiveFeatures(from.get(), frame.payload(), turn);
             default -> parts.gossip.on(turn.nowMillis(), new GossipInput.Received(from.get(), frame.payload()), turn);
+        }
+    }
+
+    private void receiveFeatures(PeerId from, byte[] payload, PeerTurn turn) {
+        if (parts.negotiation.receive(from, payload, turn)
+                && parts.money != null
+                && uses(from, Feature.LAZY_ANNOUNCEMENTS)) {
+            parts.money.announceLazilyTo(from);
         }
     }
 
@@ -356,6 +370,8 @@ public final class Peer implements Machine {
             parts.gossip.on(turn.nowMillis(), new GossipInput.ComparisonDue(), turn);
             parts.following.neighbours().forEach(neighbour -> parts.following.follow(neighbour, turn));
             turn.startTimer(COMPARISON_TIMER, limits.comparisonMillis());
+        } else if (timer == Negotiation.TIMER) {
+            parts.negotiation.retry(turn);
         } else if (timer == REQUEST_TIMER) {
             parts.following.giveUpTheSilent(turn);
             turn.startTimer(REQUEST_TIMER, limits.requestMillis());
@@ -369,6 +385,7 @@ public final class Peer implements Machine {
 
     private void obey(PeerCommand command, PeerTurn turn) {
         if (command instanceof PeerCommand.NeighbourJoined joined) {
+            parts.negotiation.join(joined.peer(), turn);
             parts.following.neighbours().add(joined.peer());
             parts.gossip.on(turn.nowMillis(), new GossipInput.NeighbourJoined(joined.peer()), turn);
             if (parts.money != null) {
@@ -377,6 +394,7 @@ public final class Peer implements Machine {
             parts.following.follow(joined.peer(), turn);
         } else if (command instanceof PeerCommand.NeighbourLeft left) {
             parts.following.neighbours().remove(left.peer());
+            parts.negotiation.leave(left.peer());
             parts.given.forget(left.peer());
             parts.gossip.on(turn.nowMillis(), new GossipInput.NeighbourLeft(left.peer()), turn);
             if (parts.money != null) {

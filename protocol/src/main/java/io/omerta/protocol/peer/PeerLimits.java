@@ -2,6 +2,10 @@ package io.omerta.protocol.peer;
 
 import io.omerta.protocol.gossip.GossipParameters;
 import io.omerta.protocol.session.SessionLimits;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * How often a peer does what nobody asks it for, and how much it keeps of others.
@@ -20,6 +24,7 @@ import io.omerta.protocol.session.SessionLimits;
  * @param givesBlocks whether neighbours are given new blocks before they are told of the head, see {@link GivenBlocks}
  * @param chainsMemoryMax bytes that the chains of others may take together; then one that is too long loses its oldest blocks. With
  *     0 it gets no new ones, and there is no bound on all
+ * @param features what it offers its neighbours
  */
 public record PeerLimits(
         SessionLimits sessions,
@@ -34,7 +39,8 @@ public record PeerLimits(
         int chainBytesMax,
         int fetchesMax,
         boolean givesBlocks,
-        long chainsMemoryMax) {
+        long chainsMemoryMax,
+        Set<Feature> features) {
     /**
      * What suits a node: keepalives every 15 s, a comparison each minute, a head at most once an hour and 64 in all; 4,096
      * peers, and the chains of 64 of them of up to 4 MiB each.
@@ -53,6 +59,7 @@ public record PeerLimits(
             16);
 
     public PeerLimits {
+        features = Collections.unmodifiableSortedSet(new TreeSet<>(features));
         if (keepaliveMillis < 1 || comparisonMillis < 1 || requestMillis < 1 || headMillis < 0) {
             throw new IllegalArgumentException("a peer waits at least 1 ms between what it does, but keepalives "
                     + keepaliveMillis + ", comparisons " + comparisonMillis + ", requests " + requestMillis
@@ -63,6 +70,38 @@ public record PeerLimits(
                     + ", " + chainsMax + " of " + chainBytesMax + " bytes, " + fetchesMax + " and " + headsPerHour
                     + " heads an hour were given");
         }
+    }
+
+    /** For a peer that offers no features. */
+    public PeerLimits(
+            SessionLimits sessions,
+            GossipParameters gossip,
+            long keepaliveMillis,
+            long comparisonMillis,
+            long requestMillis,
+            long headMillis,
+            int headsPerHour,
+            int peersMax,
+            int chainsMax,
+            int chainBytesMax,
+            int fetchesMax,
+            boolean givesBlocks,
+            long chainsMemoryMax) {
+        this(
+                sessions,
+                gossip,
+                keepaliveMillis,
+                comparisonMillis,
+                requestMillis,
+                headMillis,
+                headsPerHour,
+                peersMax,
+                chainsMax,
+                chainBytesMax,
+                fetchesMax,
+                givesBlocks,
+                chainsMemoryMax,
+                EnumSet.noneOf(Feature.class));
     }
 
     /** Of a peer whose neighbours ask for new blocks when they hear of the head. */
@@ -109,7 +148,27 @@ public record PeerLimits(
                 chainBytesMax,
                 fetchesMax,
                 true,
-                chainsMemoryMax);
+                chainsMemoryMax,
+                features);
+    }
+
+    /** The same for a peer that offers these features. */
+    public PeerLimits offering(Set<Feature> offered) {
+        return new PeerLimits(
+                sessions,
+                gossip,
+                keepaliveMillis,
+                comparisonMillis,
+                requestMillis,
+                headMillis,
+                headsPerHour,
+                peersMax,
+                chainsMax,
+                chainBytesMax,
+                fetchesMax,
+                givesBlocks,
+                chainsMemoryMax,
+                offered);
     }
 
     /** The same with other bounds of its sessions. */
@@ -127,6 +186,7 @@ public record PeerLimits(
                 chainBytesMax,
                 fetchesMax,
                 givesBlocks,
-                chainsMemoryMax);
+                chainsMemoryMax,
+                features);
     }
 }

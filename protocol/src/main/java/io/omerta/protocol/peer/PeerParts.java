@@ -57,6 +57,7 @@ final class PeerParts {
     final EvidenceFound evidence = new EvidenceFound();
     final HourlyAllowance heads;
     final GivenBlocks given;
+    final Negotiation negotiation;
 
     /** Of version 2, or null. */
     final @Nullable MoneyPart money;
@@ -73,6 +74,7 @@ final class PeerParts {
         List<ResultForm> forms = ResultForms.of(setup.transactions());
         this.setup = setup;
         this.observer = observer;
+        this.negotiation = new Negotiation(limits.features());
         this.rules = new ItemRules(forms, identity.hasher(), identity.verifier());
         this.gossip = new GossipNode(
                 identity.peerId(),
