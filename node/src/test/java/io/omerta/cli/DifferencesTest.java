@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.mesh.MeshSettings;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.protocol.gossip.GossipNode;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.node.MoneyNode;
@@ -13,8 +15,9 @@ import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.sim.network.workload.MembersSpec;
+import io.omerta.sim.network.workload.NodeGossip;
 import io.omerta.sim.network.workload.SessionsSpec;
-import java.lang.reflect.Field;
+import io.omerta.sim.schema.ChoiceSchema;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,13 +32,6 @@ import org.junit.jupiter.api.Test;
 class DifferencesTest {
     private static final Path PAGE = Path.of("docs", "devnet.md");
     private static final Path SCENARIO = Path.of("..", "scenarios", "protocol", "on-live-nodes.yaml");
-
-    /** Limits of simulated peers with money of version 2. */
-    private static PeerLimits simulated() throws ReflectiveOperationException {
-        Field limits = Class.forName("io.omerta.sim.network.session.WholePeers").getDeclaredField("SELDOM");
-        limits.setAccessible(true);
-        return (PeerLimits) limits.get(null);
-    }
 
     /** Limits of live peers. */
     private static PeerLimits live(NodeConfig config) throws ReflectiveOperationException {
@@ -80,9 +76,9 @@ class DifferencesTest {
                 .protocol()
                 .known();
         List<TransactionSpec> ofNode = NetworkTerms.usual().transactions();
-        PeerLimits simulated = simulated();
+        PeerLimits simulated = SessionsSpec.Metered.USUAL.gossip().limits();
         NodeConfig config = NodeConfig.initial();
-        PeerLimits usual = PeerLimits.DEFAULT;
+        PeerLimits live = live(config);
         Map<String, String> rows = new LinkedHashMap<>();
         rows.put("transactions", ids(ofSimulator) + " | " + ids(ofNode) + " | " + explored());
         rows.put("parameters other than in the files", changed(ofSimulator) + " | " + changed(ofNode) + " | 0");
@@ -94,37 +90,32 @@ class DifferencesTest {
                 "default grace period, in days",
                 SessionsSpec.Metered.USUAL.graceDays() + " | " + GracePeriod.DEFAULT.days() + " |");
         String greeting = seconds(MoneyNode.TICK_MILLIS);
-        rows.put("time between two greetings about money", greeting + " | " + greeting + " |");
+        rows.put("time between greetings", greeting + " | " + greeting + " |");
+        rows.put("negotiated features", features(simulated) + " | " + features(live) + " |");
+        rows.put("time between unchanged chain heads", heads(simulated) + " | " + heads(live) + " |");
         rows.put(
-                "time between two keepalives with the head of the chain",
-                seconds(simulated.keepaliveMillis()) + " | " + seconds(config.get(ConfigKey.KEEPALIVE_MILLIS)) + " |");
-        rows.put(
-                "time between two comparisons of what is gossiped of chains",
-                seconds(simulated.comparisonMillis()) + " | " + seconds(config.get(ConfigKey.COMPARISON_MILLIS))
-                        + " |");
-        rows.put(
-                "heads of others that a chain records in an hour",
-                simulated.headsPerHour() + " | " + live(config).headsPerHour() + " |");
-        rows.put(
-                "after a start, nothing is signed before neighbours have been heard for",
+                "listening time before the first signature",
                 "0 s | " + seconds(config.get(ConfigKey.LISTENING_MILLIS)) + " |");
-        rows.put(
-                "neighbours are given new blocks before they hear of the head",
-                (simulated.givesBlocks() ? "yes" : "no") + " | " + (live(config).givesBlocks() ? "yes" : "no") + " |");
-        rows.put(
-                "messages that move no state machine are bounded",
-                (simulated.sessions().idleBytesMax() > 0 ? "yes" : "no") + " | "
-                        + (live(config).sessions().idleBytesMax() > 0 ? "yes" : "no") + " |");
-        rows.put(
-                "items of gossip about chains that are kept",
-                simulated.gossip().itemsMax() + " | " + live(config).gossip().itemsMax() + " |");
-        rows.put(
-                "bytes of proofs that a journal takes in a day; 0 is all",
-                simulated.gossip().proofBytesPerDay() + " | "
-                        + live(config).gossip().proofBytesPerDay() + " |");
+        rows.put("neighbours", "`network.overlay`, fixed | seeks " + config.get(ConfigKey.NEIGHBOURS) + " |");
+        SessionsSpec defaults =
+                (SessionsSpec) ScenarioLoader.load(SCENARIO, List.of("workload={type: sessions, sessions: 1}"))
+                        .mesh()
+                        .workload();
+        rows.put("`workload.signer`", ChoiceSchema.word(defaults.signing()) + " | ed25519 |");
+        rows.put("`workload.delivery`", ChoiceSchema.word(defaults.delivery()) + " | repeated |");
+
         assertEquals(rows, table());
-        assertEquals(live(config).sessions().withIdleBytes(0), simulated.sessions());
-        assertEquals(usual.gossip(), simulated.gossip());
+        assertEquals(live.withoutChainGossip(), simulated, "no other limit differs");
+        assertEquals(live, NodeGossip.LIVE.limits());
+        assertEquals(MeshSettings.DEFAULT.connectionsMax(), live.chainsMax());
+    }
+
+    private static String features(PeerLimits limits) {
+        return limits.features().stream().map(ChoiceSchema::word).collect(Collectors.joining(", "));
+    }
+
+    private static String heads(PeerLimits limits) {
+        return limits.gossipsChains() ? seconds(GossipNode.QUIET_MILLIS) : "none are sent";
     }
 
     private static Map<String, String> table() throws Exception {

@@ -35,10 +35,11 @@ public final class GossipNode {
     /** By how much a clock may be ahead of this peer's, and that of a keepalive behind. */
     public static final long CLOCK_SKEW_MILLIS = 120_000;
 
+    /** Time between two keepalives, and between two comparisons, on quiet links while nothing changes. */
+    public static final long QUIET_MILLIS = 600_000;
+
     /** What a message that no honest neighbour sends costs it, in messages. */
     static final int HOSTILITY_TOKENS = 50;
-
-    private static final long DAY_MILLIS = 86_400_000;
 
     /** Bytes of a message that cost as much as one message. */
     private static final int BYTES_PER_TOKEN = 1 << 14;
@@ -58,16 +59,14 @@ public final class GossipNode {
     private final ItemStore store;
     private final Holdings holdings;
     private final PushQueue queue;
-    private final Reconciliation reconciliation;
+    private final Reconciliation ofAllItems;
+    private final Reconciliation withoutHeads;
+    private final QuietLinks quiet = new QuietLinks();
+    private final ProofQuota proofQuota;
     private final PeerViews chains;
     private final TreeMap<PeerId, TokenBucket> neighbours = new TreeMap<>();
     private long arrivals;
     private long changes;
-
-    /** What the journal has got of proofs on the day of the last one. */
-    private long proofBytes;
-
-    private long proofDay;
 
     /**
      * @param self this peer
@@ -92,7 +91,9 @@ public final class GossipNode {
         this.store = new ItemStore(parameters.itemsMax(), parameters.bytesMax(), hasher);
         this.holdings = new Holdings(store, parameters.seenMax(), rules);
         this.queue = new PushQueue(parameters);
-        this.reconciliation = new Reconciliation(store, draws);
+        this.ofAllItems = new Reconciliation(store, draws);
+        this.withoutHeads = new Reconciliation(store, store.marksWithoutHeads(), draws);
+        this.proofQuota = new ProofQuota(parameters.proofBytesPerDay());
         this.chains = new PeerViews(chainsMax, hasher, verifier);
     }
 
@@ -110,15 +111,25 @@ public final class GossipNode {
                     joined.peer(), new TokenBucket(parameters.ratePerSecond(), parameters.burst(), nowMillis));
         } else if (input instanceof GossipInput.NeighbourLeft left) {
             neighbours.remove(left.peer());
+            quiet.remove(left.peer());
         } else if (input instanceof GossipInput.KeepaliveDue due) {
             keepAlive(due, nowMillis, effects);
         } else if (input instanceof GossipInput.ComparisonDue) {
             forgetExpired(nowMillis, effects);
-            compareWithOne(effects);
+            compareWithOne(nowMillis, effects);
         } else if (input instanceof GossipInput.Received received) {
             receive(received.from(), received.payload(), nowMillis, effects);
         } else {
             publish(((GossipInput.Publish) input).item(), nowMillis, effects);
+        }
+    }
+
+    /** A quiet link carries only the heads of its two ends, when they change and every ten minutes. Proofs travel as usual. */
+    public void setQuiet(PeerId neighbour, boolean isQuiet) {
+        if (isQuiet && neighbours.containsKey(neighbour)) {
+            quiet.add(neighbour);
+        } else {
+            quiet.remove(neighbour);
         }
     }
 
@@ -196,7 +207,10 @@ public final class GossipNode {
 
     private void keepAlive(GossipInput.KeepaliveDue due, long nowMillis, GossipEffects effects) {
         if (neighbours.containsKey(due.to())) {
-            effects.send(due.to(), new Keepalive(self, due.head(), nowMillis, queue.take(due.to())).encode());
+            List<GossipItem> items = queue.take(due.to(), !quiet.contains(due.to()));
+            if (quiet.takeKeepalive(due.to(), due.head(), nowMillis) || !items.isEmpty()) {
+                effects.send(due.to(), new Keepalive(self, due.head(), nowMillis, items).encode());
+            }
         }
     }
 
@@ -207,12 +221,18 @@ public final class GossipNode {
         }
     }
 
-    private void compareWithOne(GossipEffects effects) {
+    private void compareWithOne(long nowMillis, GossipEffects effects) {
         if (!neighbours.isEmpty()) {
             List<PeerId> peers = List.copyOf(neighbours.keySet());
             PeerId chosen = peers.get((int) draws.nextBelow(peers.size()));
-            effects.send(chosen, reconciliation.begin().encode());
+            if (quiet.takeComparison(chosen, nowMillis)) {
+                effects.send(chosen, reconciliation(chosen).begin().encode());
+            }
         }
+    }
+
+    private Reconciliation reconciliation(PeerId neighbour) {
+        return quiet.contains(neighbour) ? withoutHeads : ofAllItems;
     }
 
     private void receive(PeerId from, byte[] payload, long nowMillis, GossipEffects effects) {
@@ -243,14 +263,14 @@ public final class GossipNode {
     private void receive(PeerId from, Reconcile step, TokenBucket bucket, long nowMillis, GossipEffects effects) {
         long changesBefore = changes;
         step.items().forEach(item -> admit(item, new Arrival(from, nowMillis, false), nowMillis, effects));
-        Reconcile answer = reconciliation.answer(step);
+        Reconcile answer = reconciliation(from).answer(step);
         if (!answer.isEmpty()) {
             bucket.charge(answer.items().size());
             effects.send(from, answer.encode());
         }
         if (changes > changesBefore) {
             // An answer has room for few items: a neighbour that had something new may have more.
-            effects.send(from, reconciliation.begin().encode());
+            effects.send(from, reconciliation(from).begin().encode());
         }
     }
 
@@ -267,6 +287,11 @@ public final class GossipNode {
         Arrival arrival = new Arrival(from, nowMillis, false);
         if (keepalive.head() != null) {
             admit(ItemRules.head(keepalive.head()), arrival, nowMillis, effects);
+            if (quiet.contains(from)) { // no comparison would show it that it has lost blocks or has a twin
+                holdings.headAbove(keepalive.head())
+                        .ifPresent(head ->
+                                effects.send(from, new Reconcile(List.of(), List.of(), List.of(head)).encode()));
+            }
         }
         keepalive.items().forEach(item -> admit(item, arrival, nowMillis, effects));
     }
@@ -324,22 +349,11 @@ public final class GossipNode {
                 arrivals++);
         if (!arrival.journaled()
                 && (item.type().isUrgent()
-                        ? journalTakes(held, nowMillis)
+                        ? proofQuota.take(held.bytes(), nowMillis)
                         : arrival.source().equals(self))) {
             effects.append(JournalEntry.CODEC.encode(new JournalEntry(arrival.receivedMillis(), item)));
         }
         keep(held, arrival.source(), nowMillis, effects);
-    }
-
-    private boolean journalTakes(Held proof, long nowMillis) {
-        long today = Math.floorDiv(nowMillis, DAY_MILLIS);
-        proofBytes = today == proofDay ? proofBytes : 0;
-        proofDay = today;
-        if (parameters.proofBytesPerDay() > 0 && proofBytes + proof.bytes() > parameters.proofBytesPerDay()) {
-            return false;
-        }
-        proofBytes += proof.bytes();
-        return true;
     }
 
     private void keepBetter(
@@ -370,7 +384,9 @@ public final class GossipNode {
             return;
         }
         changes++;
-        queue.add(held.identity(), held.item());
+        if (held.item().type() != ItemType.PEER_HEAD || !quiet.areAllOf(neighbours.size())) {
+            queue.add(held.identity(), held.item());
+        }
         change.dropped().forEach(dropped -> queue.remove(dropped.identity()));
         effects.accepted(held.item());
         change.findings().proofs().forEach(proof -> accuse(proof, source, nowMillis, effects));

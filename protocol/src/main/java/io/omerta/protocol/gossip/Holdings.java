@@ -8,6 +8,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,15 @@ final class Holdings {
             }
         }
         return useless.contains(claim.identity());
+    }
+
+    /** The kept head of the same chain, if it is higher than this one. */
+    Optional<GossipItem> headAbove(SignedHeader head) {
+        return Optional.ofNullable(heads.get(head.header().owner()))
+                .map(store::get)
+                .filter(held -> held.claim() instanceof Claim.Head kept
+                        && kept.header().header().height() > head.header().height())
+                .map(Held::item);
     }
 
     /** Whether a proof against a peer is kept. */

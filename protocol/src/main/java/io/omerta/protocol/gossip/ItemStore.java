@@ -50,6 +50,7 @@ final class ItemStore {
     private final int itemsMax;
     private final long bytesMax;
     private final KeyTree marks;
+    private final KeyTree marksWithoutHeads;
     private final TreeMap<Hash, Held> byIdentity = new TreeMap<>();
     private final Map<Mark, Held> byMark = new LinkedHashMap<>();
     private final TreeSet<Held> byExpiry = new TreeSet<>(BY_EXPIRY);
@@ -60,11 +61,17 @@ final class ItemStore {
         this.itemsMax = itemsMax;
         this.bytesMax = bytesMax;
         this.marks = new KeyTree(hasher);
+        this.marksWithoutHeads = new KeyTree(hasher);
     }
 
     /** The marks of what is kept. */
     KeyTree marks() {
         return marks;
+    }
+
+    /** What quiet links compare. */
+    KeyTree marksWithoutHeads() {
+        return marksWithoutHeads;
     }
 
     int size() {
@@ -104,6 +111,9 @@ final class ItemStore {
         share.items.add(held);
         share.bytes += held.bytes();
         marks.add(held.mark());
+        if (held.item().type() != ItemType.PEER_HEAD) {
+            marksWithoutHeads.add(held.mark());
+        }
         bytes += held.bytes();
     }
 
@@ -119,6 +129,9 @@ final class ItemStore {
             }
         }
         marks.remove(held.mark());
+        if (held.item().type() != ItemType.PEER_HEAD) {
+            marksWithoutHeads.remove(held.mark());
+        }
         bytes -= held.bytes();
     }
 

@@ -73,22 +73,30 @@ final class PushQueue {
      * What goes to a neighbour now. Urgent items go first, but leave one place to others: proofs against identities that
      * cost nothing must not stop everything else.
      */
-    List<GossipItem> take(PeerId neighbour) {
+    List<GossipItem> take(PeerId neighbour, boolean withHeads) {
         List<GossipItem> taken = new ArrayList<>();
         int places = parameters.itemsPerKeepalive();
         int urgentPlaces = Math.max(1, ordinary.isEmpty() ? places : places - 1);
-        int bytes = take(urgent, neighbour, urgentPlaces, GossipMessage.ENCODED_BYTES_MAX - FRAME_BYTES_MAX, taken);
-        take(ordinary, neighbour, places, bytes, taken);
+        int bytes = take(
+                urgent, neighbour, withHeads, urgentPlaces, GossipMessage.ENCODED_BYTES_MAX - FRAME_BYTES_MAX, taken);
+        take(ordinary, neighbour, withHeads, places, bytes, taken);
         return taken;
     }
 
     private static int take(
-            LinkedHashMap<Hash, Waiting> line, PeerId neighbour, int places, int bytesLeft, List<GossipItem> taken) {
+            LinkedHashMap<Hash, Waiting> line,
+            PeerId neighbour,
+            boolean withHeads,
+            int places,
+            int bytesLeft,
+            List<GossipItem> taken) {
         int left = bytesLeft;
         Iterator<Map.Entry<Hash, Waiting>> waitingItems = line.entrySet().iterator();
         while (taken.size() < places && waitingItems.hasNext()) {
             Waiting waiting = waitingItems.next().getValue();
-            if (waiting.bytes > left || !waiting.told.add(neighbour)) {
+            if (waiting.bytes > left
+                    || (!withHeads && waiting.item.type() == ItemType.PEER_HEAD)
+                    || !waiting.told.add(neighbour)) {
                 continue;
             }
             left -= waiting.bytes;

@@ -14,8 +14,13 @@ final class Reconciliation {
     private final SetComparison comparison;
 
     Reconciliation(ItemStore store, SeededSampling draws) {
+        this(store, store.marks(), draws);
+    }
+
+    /** @param marks of the items to compare */
+    Reconciliation(ItemStore store, KeyTree marks, SeededSampling draws) {
         this.store = store;
-        this.comparison = new SetComparison(store.marks(), draws);
+        this.comparison = new SetComparison(marks, draws);
     }
 
     /** The first step. */

@@ -83,7 +83,7 @@ public record Frame(Kind kind, Parcel content) {
         return kind == null ? null : new Frame(kind, tagged.content());
     }
 
-    private static @Nullable Kind kind(byte tag, int payloadBytes) {
+    static @Nullable Kind kind(byte tag, int payloadBytes) {
         for (int i = 0; i < KINDS.size(); i++) {
             if (KINDS.get(i).tag == tag && payloadBytes <= KINDS.get(i).payloadBytesMax) {
                 return KINDS.get(i);

@@ -110,13 +110,9 @@ public final class Peer implements Machine {
         }
     }
 
-    static final long KEEPALIVE_TIMER = -1;
-    static final long COMPARISON_TIMER = -2;
-    static final long REQUEST_TIMER = -3;
-
-    private final PeerLimits limits;
     private final PeerObserver observer;
     private final PeerParts parts;
+    private final ChainGossip chains;
 
     public Peer(Setup setup, PeerObserver observer) {
         this(setup, observer, UnaryOperator.identity());
@@ -129,9 +125,9 @@ public final class Peer implements Machine {
 
     /** @param programs of the peer's transactions, which it may share with peers of its thread that have the same terms */
     public Peer(Setup setup, PeerObserver observer, UnaryOperator<NativeLibrary> senses, Programs programs) {
-        this.limits = setup.limits();
         this.observer = observer;
         this.parts = new PeerParts(setup, observer, senses, programs);
+        this.chains = new ChainGossip(parts);
     }
 
     /** The own chain as it is now. */
@@ -295,9 +291,7 @@ public final class Peer implements Machine {
             parts.money.start(journal.money(), turn);
         }
         parts.sessions.on(turn.nowNanos, new Input.Start(journal.sessions()), turn.ofSessions());
-        turn.startTimer(KEEPALIVE_TIMER, limits.keepaliveMillis());
-        turn.startTimer(COMPARISON_TIMER, limits.comparisonMillis());
-        turn.startTimer(REQUEST_TIMER, limits.requestMillis());
+        chains.start(turn);
     }
 
     private void receive(Input.MessageReceived message, PeerTurn turn) {
@@ -323,25 +317,18 @@ public final class Peer implements Machine {
             case CHAIN_REQUEST -> parts.exchange.receiveRequest(from.get(), frame.payload(), turn.nowMillis(), turn);
             case MONEY -> receiveMoney(from.get(), frame.content(), turn);
             case CHAIN_PAGE -> parts.exchange.receivePage(from.get(), frame.payload(), turn.nowMillis(), turn);
-            case NEW_BLOCKS -> receiveNewBlocks(from.get(), frame.payload(), turn);
+            case NEW_BLOCKS -> chains.receiveNewBlocks(from.get(), frame.payload(), turn);
             case FEATURES -> receiveFeatures(from.get(), frame.payload(), turn);
             default -> parts.gossip.on(turn.nowMillis(), new GossipInput.Received(from.get(), frame.payload()), turn);
         }
     }
 
     private void receiveFeatures(PeerId from, byte[] payload, PeerTurn turn) {
-        if (parts.negotiation.receive(from, payload, turn)
-                && parts.money != null
-                && uses(from, Feature.LAZY_ANNOUNCEMENTS)) {
-            parts.money.announceLazilyTo(from);
-        }
-    }
-
-    private void receiveNewBlocks(PeerId from, byte[] payload, PeerTurn turn) {
-        if (parts.following.neighbours().contains(from)) {
-            parts.exchange.receiveNewBlocks(from, payload, turn.nowMillis(), turn);
-        } else {
-            observer.refused(PeerRefusal.UNASKED, "blocks of a stranger");
+        if (parts.negotiation.receive(from, payload, turn)) {
+            parts.gossip.setQuiet(from, uses(from, Feature.QUIET_CHAINS));
+            if (parts.money != null && uses(from, Feature.LAZY_ANNOUNCEMENTS)) {
+                parts.money.announceLazilyTo(from);
+            }
         }
     }
 
@@ -354,27 +341,10 @@ public final class Peer implements Machine {
     }
 
     private void expire(long timer, PeerTurn turn) {
-        if (timer == KEEPALIVE_TIMER) {
-            SignedHeader head =
-                    chain().head().signedHeader(parts.setup.identity().hasher());
-            for (PeerId neighbour : parts.gossip.inTurn()) {
-                SignedHeader told = limits.givesBlocks() ? parts.given.give(neighbour, chain(), turn) : head;
-                parts.gossip.on(turn.nowMillis(), new GossipInput.KeepaliveDue(neighbour, told), turn);
-            }
-            parts.makings
-                    .due(turn.nowMillis(), parts.beacons)
-                    .ifPresent(command -> parts.sessions.on(turn.nowNanos, command.toInput(), turn.ofSessions()));
-            turn.startTimer(KEEPALIVE_TIMER, limits.keepaliveMillis());
-        } else if (timer == COMPARISON_TIMER) {
-            parts.incomes.advance(turn.nowMillis());
-            parts.gossip.on(turn.nowMillis(), new GossipInput.ComparisonDue(), turn);
-            parts.following.neighbours().forEach(neighbour -> parts.following.follow(neighbour, turn));
-            turn.startTimer(COMPARISON_TIMER, limits.comparisonMillis());
+        if (ChainGossip.owns(timer)) {
+            chains.expire(timer, turn);
         } else if (timer == Negotiation.TIMER) {
             parts.negotiation.retry(turn);
-        } else if (timer == REQUEST_TIMER) {
-            parts.following.giveUpTheSilent(turn);
-            turn.startTimer(REQUEST_TIMER, limits.requestMillis());
         } else if (parts.money != null) {
             parts.money.expire(timer, turn);
             parts.checkups
@@ -386,17 +356,13 @@ public final class Peer implements Machine {
     private void obey(PeerCommand command, PeerTurn turn) {
         if (command instanceof PeerCommand.NeighbourJoined joined) {
             parts.negotiation.join(joined.peer(), turn);
-            parts.following.neighbours().add(joined.peer());
-            parts.gossip.on(turn.nowMillis(), new GossipInput.NeighbourJoined(joined.peer()), turn);
             if (parts.money != null) {
                 parts.money.join(joined.peer(), turn.nowMillis());
             }
-            parts.following.follow(joined.peer(), turn);
+            chains.join(joined.peer(), turn);
         } else if (command instanceof PeerCommand.NeighbourLeft left) {
-            parts.following.neighbours().remove(left.peer());
             parts.negotiation.leave(left.peer());
-            parts.given.forget(left.peer());
-            parts.gossip.on(turn.nowMillis(), new GossipInput.NeighbourLeft(left.peer()), turn);
+            chains.leave(left.peer(), turn);
             if (parts.money != null) {
                 parts.money.leave(left.peer());
             }

@@ -58,6 +58,8 @@ public record PeerLimits(
             4 << 20,
             16);
 
+    private static final long NEVER = Long.MAX_VALUE;
+
     public PeerLimits {
         features = Collections.unmodifiableSortedSet(new TreeSet<>(features));
         if (keepaliveMillis < 1 || comparisonMillis < 1 || requestMillis < 1 || headMillis < 0) {
@@ -169,6 +171,34 @@ public record PeerLimits(
                 givesBlocks,
                 chainsMemoryMax,
                 offered);
+    }
+
+    /** The same with other times for keepalives, comparisons and requests, in milliseconds. */
+    public PeerLimits withIntervals(long keepalive, long comparison, long request) {
+        return new PeerLimits(
+                sessions,
+                gossip,
+                keepalive,
+                comparison,
+                request,
+                headMillis,
+                headsPerHour,
+                peersMax,
+                chainsMax,
+                chainBytesMax,
+                fetchesMax,
+                givesBlocks,
+                chainsMemoryMax,
+                features);
+    }
+
+    /** The same for a simulated peer that exchanges no chain heads, blocks or proofs of forks with its neighbours. */
+    public PeerLimits withoutChainGossip() {
+        return withIntervals(NEVER, NEVER, NEVER);
+    }
+
+    public boolean gossipsChains() {
+        return keepaliveMillis != NEVER;
     }
 
     /** The same with other bounds of its sessions. */

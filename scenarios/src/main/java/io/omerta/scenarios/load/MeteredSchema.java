@@ -5,6 +5,7 @@ import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
+import io.omerta.sim.network.workload.NodeGossip;
 import io.omerta.sim.network.workload.SessionsSpec.Absence;
 import io.omerta.sim.network.workload.SessionsSpec.Job;
 import io.omerta.sim.network.workload.SessionsSpec.Machines;
@@ -63,6 +64,12 @@ final class MeteredSchema {
             "[]",
             "Properties that take hours to judge. A run that is too short or too unstable for one omits it;"
                     + " if it is listed here, the run is inconclusive instead.");
+    private static final Key<NodeGossip> GOSSIP = Key.withDefault(
+            "gossip",
+            ChoiceSchema.of(NodeGossip.class),
+            "statements",
+            "What nodes gossip. \"statements\": locks and claims, as live nodes do. \"live\": chain heads and blocks too,"
+                    + " on which no payment depends. \"legacy\": without negotiated features; the default with an older cassette.");
     private static final Key<NodeSelector> LAPTOPS = Key.withDefault(
             "laptops", SelectorSchema.NODES, "{fraction: 0}", "Nodes that sleep for a part of each day.");
     private static final Key<Long> AWAKE_HOURS = Key.withDefault(
@@ -179,7 +186,8 @@ final class MeteredSchema {
                                     WITHOUT,
                                     MACHINES,
                                     JOB,
-                                    REQUIRED),
+                                    REQUIRED,
+                                    GOSSIP),
                             MeteredSchema::bind)
                     .checking(fields -> {
                         checkGrace(fields);
@@ -208,7 +216,8 @@ final class MeteredSchema {
                 fields.find(JOB),
                 (int) (fields.get(GRACE) / VirtualTime.DAY),
                 MembersSchema.bind(fields),
-                fields.get(REQUIRED));
+                fields.get(REQUIRED),
+                fields.get(GOSSIP));
     }
 
     private static void checkGrace(Fields fields) {

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.schema.Fields;
@@ -11,6 +12,12 @@ import org.jspecify.annotations.Nullable;
 /** Sessions are held by the version of the protocol that the scenario's language has, unless the workload names another. */
 final class ProtocolVersion {
     private static final String VERSION = MeteredSchema.VERSION.name();
+
+    /** @param changedIn the first cassette version that was recorded with today's default */
+    private record EarlierDefault(String key, String value, int changedIn) {}
+
+    private static final List<EarlierDefault> EARLIER_DEFAULTS =
+            List.of(new EarlierDefault("grace", "0 d", 2), new EarlierDefault("gossip", "legacy", 3));
 
     private ProtocolVersion() {}
 
@@ -27,7 +34,8 @@ final class ProtocolVersion {
     }
 
     /**
-     * A cassette answers only the exact run that it was recorded in. If it predates the grace period, the default grace is 0.
+     * A cassette answers only the exact run that it was recorded in. If it predates the grace period, the default grace is 0;
+     * if it predates feature negotiation, the default gossip is legacy.
      *
      * @param read what the scenario says
      * @return the scenario with that written out, or null if it needs no change
@@ -35,7 +43,6 @@ final class ProtocolVersion {
     static @Nullable YamlNode asRecorded(YamlNode scenario, Fields read) {
         AgentsSpec agents = read.find(ScenarioSchema.AGENTS);
         if (agents == null
-                || agents.conversations().recordings().stream().allMatch(line -> line.version() > 1)
                 || !(read.find(ScenarioSchema.WORKLOAD) instanceof SessionsSpec sessions)
                 || !sessions.isMetered()
                 || !(scenario instanceof YamlNode.Mapping root)
@@ -45,10 +52,17 @@ final class ProtocolVersion {
         YamlNode.Mapping metered = value(workload.find("metered")) instanceof YamlNode.Mapping given
                 ? given
                 : new YamlNode.Mapping(workload.span(), List.of());
-        YamlNode none = new YamlNode.Scalar(workload.span(), "0 d", true);
-        return metered.find("grace") != null
-                ? null
-                : with(root, "workload", with(workload, "metered", with(metered, "grace", none)));
+        int oldest = agents.conversations().recordings().stream()
+                .mapToInt(Recording::version)
+                .min()
+                .orElse(Integer.MAX_VALUE);
+        YamlNode.Mapping pinned = metered;
+        for (EarlierDefault earlier : EARLIER_DEFAULTS) {
+            if (oldest < earlier.changedIn() && metered.find(earlier.key()) == null) {
+                pinned = with(pinned, earlier.key(), new YamlNode.Scalar(workload.span(), earlier.value(), true));
+            }
+        }
+        return pinned.equals(metered) ? null : with(root, "workload", with(workload, "metered", pinned));
     }
 
     private static YamlNode.Mapping with(YamlNode.Mapping mapping, String key, YamlNode value) {

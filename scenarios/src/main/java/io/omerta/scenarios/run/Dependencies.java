@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** Versions of the libraries that results depend on, written into the program when it was built. */
+/** Versions of the libraries and of the built-in models that results depend on. */
 final class Dependencies {
     private Dependencies() {}
 
@@ -22,6 +22,7 @@ final class Dependencies {
         }
         Map<String, String> versions = new TreeMap<>();
         properties.stringPropertyNames().forEach(name -> versions.put(name, properties.getProperty(name)));
+        versions.put(ModelChanges.MANIFEST_KEY, Integer.toString(ModelChanges.revision()));
         return versions;
     }
 }

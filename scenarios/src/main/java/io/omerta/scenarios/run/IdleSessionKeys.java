@@ -4,6 +4,7 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.session.behaviour.Behaviour;
+import io.omerta.sim.network.workload.NodeGossip;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.SessionsSpec.Knowledge;
@@ -27,6 +28,7 @@ final class IdleSessionKeys {
             new Part("away", metered -> metered.absence() != null),
             new Part("from", Metered::fromNanos),
             new Part("grace", Metered::graceDays),
+            new Part("gossip", Metered::gossip),
             new Part("founders", metered -> metered.members().founders() != null),
             new Part("joins", metered -> metered.members().joins()),
             new Part("office_hours", metered -> metered.members().officeHours()),
@@ -117,6 +119,9 @@ final class IdleSessionKeys {
     private static void addKnowledge(SessionsSpec spec, List<String> idle) {
         if (spec.isMetered() && spec.knowledge() == Knowledge.OWN) {
             idle.add(sentence("knowledge own", "peers of version 2 always gossip"));
+        }
+        if (spec.isMetered() && spec.runsVersion(1) && spec.metered().gossip() == NodeGossip.LIVE) {
+            idle.add(sentence("metered.gossip live", "a network that starts with protocol v1 uses legacy gossip"));
         }
         if (spec.eclipse() != null && !spec.isMetered() && spec.knowledge() != Knowledge.GOSSIP) {
             idle.add(sentence("eclipse", "nodes have neighbours only with \"knowledge: gossip\""));

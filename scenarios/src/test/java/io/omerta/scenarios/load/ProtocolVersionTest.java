@@ -3,6 +3,7 @@ package io.omerta.scenarios.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.sim.agents.llm.Recording;
+import io.omerta.sim.network.workload.NodeGossip;
 import io.omerta.sim.network.workload.SessionsSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,13 +15,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProtocolVersionTest {
     private static int graceDays(Path cassette, String... settings) {
+        return metered(cassette, settings).graceDays();
+    }
+
+    private static SessionsSpec.Metered metered(Path cassette, String... settings) {
         List<String> all = new ArrayList<>(List.of(settings));
         all.add("agents.conversations.cassette=" + cassette);
         return ((SessionsSpec) ScenarioLoader.load(Path.of("agents", "consumer.yaml"), all)
                         .mesh()
                         .workload())
-                .metered()
-                .graceDays();
+                .metered();
     }
 
     private static Path cassette(Path folder, int version) throws IOException {
@@ -29,6 +33,18 @@ class ProtocolVersionTest {
         return Files.writeString(
                 folder.resolve(version + ".jsonl"),
                 new Recording(line.caller(), line.origin(), line.request(), line.reply(), 1, version).toLine() + "\n");
+    }
+
+    @Test
+    void cassettesFromBeforeNegotiationKeepTheirGossip(@TempDir Path folder) throws IOException {
+        assertEquals(
+                NodeGossip.LEGACY,
+                metered(cassette(folder, 1), "workload.metered.grace=3 d").gossip());
+        assertEquals(NodeGossip.LEGACY, metered(cassette(folder, 2)).gossip());
+        assertEquals(
+                NodeGossip.LIVE,
+                metered(cassette(folder, 2), "workload.metered.gossip=live").gossip());
+        assertEquals(NodeGossip.STATEMENTS, metered(cassette(folder, 3)).gossip());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.host;
 
 import io.omerta.protocol.host.Input;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.host.Rejection;
 
 /** Told what machines report; never changes anything. */
@@ -15,6 +16,9 @@ public interface HostListener {
      * @param detail as given by the machine; not to be changed
      */
     default void onEmitted(long timeNanos, int node, String event, byte[] detail) {}
+
+    /** A machine sent a message. Retransmissions and copies made on the way are not reported. */
+    default void onSent(int from, int to, Parcel payload) {}
 
     /** The host refused something that a machine, or the owner of its node, asked for. */
     default void onRejected(long timeNanos, int node, Rejection rejection) {}

@@ -198,6 +198,7 @@ public final class SimHost {
     }
 
     void transmit(int from, int to, Parcel payload) {
+        listener.onSent(from, to, payload);
         send(from, to, payload);
         if (eavesdropper != Eavesdropper.NOBODY) {
             // Copies, because who receives a payload may change it.

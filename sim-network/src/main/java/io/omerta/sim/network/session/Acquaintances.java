@@ -4,6 +4,7 @@ import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyChoices;
 import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.overlay.OverlaySpec;
@@ -33,6 +34,7 @@ final class Acquaintances {
     private final SessionsSpec spec;
     private final MoneyTerms terms;
     private final MoneySetup[] setups;
+    private final StatementStorage storage = StatementStorage.shared();
 
     Acquaintances(SessionPopulation population, SessionsSpec spec, Overlay overlay) {
         this.population = population;
@@ -87,6 +89,7 @@ final class Acquaintances {
                         isEstablished ? traded : introductions(node),
                         spec.arrivals().hourlyRateMicros(),
                         choices)
+                .withStorage(storage)
                 .withCompanions(metered.companions())
                 .withProvenSeconds(
                         isEstablished

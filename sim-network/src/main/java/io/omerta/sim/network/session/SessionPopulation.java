@@ -318,8 +318,8 @@ final class SessionPopulation implements PeerDirectory {
     Chain chain(int node) {
         Chain chain = chains[node];
         if (chain == null) {
-            chain = base(node);
-            if (isConsumer(node)) {
+            chain = spec.startsWithHeads() ? base(node) : begun(node);
+            if (spec.startsWithHeads() && isConsumer(node)) {
                 for (int provider : providersOf(node)) {
                     chain = recorded(chain, identity(node), base(provider), LAST_RECORD_MILLIS);
                 }

@@ -3,6 +3,8 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.account.SettledTrust;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.MachineFactory;
+import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.peer.Traffic;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.transaction.ShippedTransactions;
@@ -71,6 +73,7 @@ public final class SessionWorkload implements Workload {
     private final SimHost host;
     private final SessionStarts starts;
     private final MeteringMarks metering;
+    private final Traffic traffic = new Traffic();
 
     private final SessionEndings endings = new SessionEndings(this::isHonest);
 
@@ -180,7 +183,7 @@ public final class SessionWorkload implements Workload {
                         nodesMayRestart,
                         spec.delivery() == SessionsSpec.Delivery.REPEATED,
                         spec.trace() == SessionsSpec.Traced.BYTES),
-                new LostCommands(),
+                new HostEvents(),
                 spec.wire().isNone() ? Eavesdropper.NOBODY : attacker);
         int[] consumers =
                 Arrays.stream(population.consumers()).filter(owners::own).toArray();
@@ -211,8 +214,15 @@ public final class SessionWorkload implements Workload {
                 starts::begin);
     }
 
-    /** Owners do not wait for what they have asked of a node that was down. */
-    private final class LostCommands implements HostListener {
+    private final class HostEvents implements HostListener {
+        @Override
+        public void onSent(int from, int to, Parcel payload) {
+            if (spec.isOfWholePeers()) {
+                traffic.count(payload);
+            }
+        }
+
+        /** Owners do not wait for what they have asked of a node that was down. */
         @Override
         public void onCommandLost(long timeNanos, int node, Input.Command command) {
             if (SessionCommand.of(command) instanceof SessionCommand.Trigger trigger && SessionOwners.locks(trigger)) {
@@ -285,9 +295,7 @@ public final class SessionWorkload implements Workload {
     }
 
     private @Nullable WholePeers wholePeers(MachineReach reach, @Nullable Acquaintances setups) {
-        return spec.isOfWholePeers()
-                ? new WholePeers(population, spec.protocol().known(), limits(), overlay, reach, setups)
-                : null;
+        return spec.isOfWholePeers() ? new WholePeers(population, spec, overlay, reach, setups) : null;
     }
 
     private SessionLimits limits() {
@@ -362,6 +370,7 @@ public final class SessionWorkload implements Workload {
         if (spec.isOfWholePeers()) {
             observations.addAll(proofs.observations(watch::isHonest, watch.honestNodes(), spec.runsVersion(1)));
             observations.addAll(new Neighbourhoods(overlay, watch::isHonest).observations());
+            observations.addAll(TrafficMetrics.of(traffic));
         }
         observations.addAll(properties.observations());
         return observations;

@@ -20,14 +20,15 @@ import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionKey;
-import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.sim.block.Steps;
 import io.omerta.sim.network.overlay.Overlay;
+import io.omerta.sim.network.workload.NodeGossip;
 import io.omerta.sim.network.workload.SessionProtocol;
+import io.omerta.sim.network.workload.SessionsSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
@@ -51,20 +51,6 @@ final class WholePeers {
     /** Time between two messages of gossip to one neighbour. */
     static final long ROUND_MILLIS = LIMITS.keepaliveMillis();
 
-    /** Nothing that version 2 looks at travels by the gossip of version 1. */
-    private static final PeerLimits SELDOM = new PeerLimits(
-            LIMITS.sessions(),
-            LIMITS.gossip(),
-            TimeUnit.HOURS.toMillis(1),
-            TimeUnit.HOURS.toMillis(6),
-            TimeUnit.MINUTES.toMillis(10),
-            LIMITS.headMillis(),
-            0,
-            LIMITS.peersMax(),
-            LIMITS.chainsMax(),
-            LIMITS.chainBytesMax(),
-            LIMITS.fetchesMax());
-
     private final @Nullable Acquaintances money;
     private final PeerLimits limits;
     private final SessionPopulation population;
@@ -74,6 +60,7 @@ final class WholePeers {
     private final SortedMap<PeerId, Long> grantsMicros = new TreeMap<>();
 
     private final List<byte[]> met;
+    private final boolean startsWithHeads;
     private final MachineReach reach;
     private final Map<List<TransactionSpec>, Programs> programs = new LinkedHashMap<>();
 
@@ -83,22 +70,21 @@ final class WholePeers {
     private ObjIntConsumer<Struct> statements = (statement, node) -> {};
 
     /**
-     * @param transactions whose records peers can read, 00 and 02 among them
      * @param overlay who gossips with whom
      * @param money of version 2, or null if they take part in version 1 alone
      */
     WholePeers(
             SessionPopulation population,
-            List<TransactionSpec> transactions,
-            SessionLimits limits,
+            SessionsSpec spec,
             Overlay overlay,
             MachineReach reach,
             @Nullable Acquaintances money) {
         this.reach = reach;
         this.money = money;
-        this.limits = (money == null ? LIMITS : SELDOM).with(limits);
+        this.limits = limits(spec);
+        this.startsWithHeads = spec.startsWithHeads();
         this.population = population;
-        this.transactions = transactions;
+        this.transactions = spec.protocol().known();
         this.overlay = overlay;
         // Grants and chain heads of protocol v1 take memory in the square of the nodes.
         boolean runsVersion1 = money == null || money.followsVersion1();
@@ -110,6 +96,14 @@ final class WholePeers {
         }
         this.met = runsVersion1 ? population.acquaintance() : List.of();
         this.running = new Peer[population.nodes()];
+    }
+
+    /** A network that switches from protocol v1 needs the chain heads of all members until it does. */
+    private static PeerLimits limits(SessionsSpec spec) {
+        NodeGossip gossip =
+                spec.runsVersion(1) ? NodeGossip.LEGACY : spec.metered().gossip();
+        PeerLimits limits = spec.isMetered() ? gossip.limits() : LIMITS;
+        return limits.with(limits.sessions().withOpeningsGivingWay(spec.openingsGiveWay()));
     }
 
     /** Whether they have money of version 2. */
@@ -186,7 +180,8 @@ final class WholePeers {
     Machine connected(int node, Machine machine) {
         return (nowNanos, input, effects) -> {
             if (input instanceof Input.Start start) {
-                List<byte[]> journal = new ArrayList<>(met.isEmpty() ? headsOfNeighbours(node) : met);
+                List<byte[]> journal =
+                        new ArrayList<>(startsWithHeads && met.isEmpty() ? headsOfNeighbours(node) : met);
                 journal.addAll(start.journal());
                 machine.on(nowNanos, new Input.Start(journal), effects);
                 connect(node, machine, nowNanos, effects);

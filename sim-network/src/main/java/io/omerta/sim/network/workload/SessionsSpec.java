@@ -210,6 +210,7 @@ public record SessionsSpec(
      * @param graceDays for which claims on a lock are still confirmed after its service has ended
      * @param members who founds, who joins, and when they are online
      * @param requiredProperties ids of properties that are inconclusive, instead of omitted, if the run never reaches them
+     * @param gossip what nodes gossip
      */
     public record Metered(
             long dealtMicros,
@@ -225,7 +226,8 @@ public record SessionsSpec(
             @Nullable Job job,
             int graceDays,
             MembersSpec members,
-            List<String> requiredProperties) {
+            List<String> requiredProperties,
+            NodeGossip gossip) {
         private static final NodeSelector NOBODY = new NodeSelector.Fraction(0);
 
         /** Of a scenario that says nothing of it. */
@@ -274,7 +276,8 @@ public record SessionsSpec(
                     job,
                     MoneyTerms.GRACE_DAYS,
                     MembersSpec.USUAL,
-                    List.of());
+                    List.of(),
+                    NodeGossip.STATEMENTS);
         }
     }
 
@@ -406,6 +409,11 @@ public record SessionsSpec(
     /** Whether nodes run the transactions of a version: that of the protocol, and the first until the second begins. */
     public boolean runsVersion(int version) {
         return version == protocol.version() || (version == 1 && metered.fromNanos() > 0);
+    }
+
+    /** Whether nodes start with the chain heads of the members that they have met. */
+    public boolean startsWithHeads() {
+        return runsVersion(1) || metered.gossip() == NodeGossip.LEGACY;
     }
 
     /** Whether nodes are whole peers, who never fall silent. */

@@ -1,0 +1,78 @@
+package io.omerta.protocol.peer;
+
+import io.omerta.protocol.host.Parcel;
+import java.util.Locale;
+
+/** Counts frames and their bytes by kind, in the same way for simulated and live nodes. Transport headers are not included. */
+public final class Traffic {
+    /** What a frame is for. */
+    public enum Kind {
+        SESSION("sessions, audits and queries"),
+        GREETING("empty greetings"),
+        STATEMENTS("gossip of locks and claims"),
+        HEADS("gossip of chain heads and proofs"),
+        BLOCKS("chain blocks and requests for them"),
+        LINK("feature negotiation and checks after a restart");
+
+        private final String description;
+
+        Kind(String description) {
+            this.description = description;
+        }
+
+        /** Its name in metrics. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        public String description() {
+            return description;
+        }
+    }
+
+    /** Any content makes a greeting longer than an empty one with the longest timestamp. */
+    private static final int GREETING_BYTES_MAX =
+            MoneyFrames.greeting(Long.MAX_VALUE).length();
+
+    private final long[] messages = new long[Kind.values().length];
+    private final long[] bytes = new long[Kind.values().length];
+
+    public void count(Parcel frame) {
+        int length = frame.length();
+        int kind = kindOf(frame, length).ordinal();
+        messages[kind]++;
+        bytes[kind] += length;
+    }
+
+    public long messages(Kind kind) {
+        return messages[kind.ordinal()];
+    }
+
+    public long bytes(Kind kind) {
+        return bytes[kind.ordinal()];
+    }
+
+    /** The counts so far. */
+    public Traffic copy() {
+        Traffic copy = new Traffic();
+        System.arraycopy(messages, 0, copy.messages, 0, messages.length);
+        System.arraycopy(bytes, 0, copy.bytes, 0, bytes.length);
+        return copy;
+    }
+
+    private static Kind kindOf(Parcel frame, int length) {
+        Frame.Kind kind = length == 0
+                ? null
+                : Frame.kind(frame instanceof Parcel.Tagged tagged ? tagged.tag() : frame.bytes()[0], length - 1);
+        if (kind == null) {
+            return Kind.LINK;
+        }
+        return switch (kind) {
+            case SESSION -> Kind.SESSION;
+            case MONEY -> length <= GREETING_BYTES_MAX ? Kind.GREETING : Kind.STATEMENTS;
+            case GOSSIP -> Kind.HEADS;
+            case CHAIN_REQUEST, CHAIN_PAGE, NEW_BLOCKS -> Kind.BLOCKS;
+            case FEATURES -> Kind.LINK;
+        };
+    }
+}
