@@ -13,7 +13,7 @@ import java.util.Map;
  */
 final class Acquaintances {
     /** While the node is alone, it asks the ones of earlier lives without end; this long beyond. */
-    private static final long ASKING_MILLIS = Announcement.LIFETIME_MILLIS;
+    private static final long ASKING_MILLIS = 3_600_000;
 
     private static final long ROUND = 60_000_000_000L;
 

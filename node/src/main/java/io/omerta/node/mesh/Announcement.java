@@ -36,7 +36,12 @@ record Announcement(
         Signature signature) {
     static final int ADDRESSES_MAX = 8;
     static final int RELAYS_MAX = 3;
-    static final long LIFETIME_MILLIS = 3_600_000;
+
+    /** Ten minutes less than receivers accept, for a clock that is ahead. */
+    static final long LIFETIME_MILLIS = 110 * 60_000;
+
+    /** Every release ignores an announcement that expires later than this. */
+    private static final long LIFETIME_MILLIS_MAX = 120 * 60_000;
 
     private static final HashDomain DOMAIN = HashDomain.of("omerta.announcement");
     private static final int PARTS = 2;
@@ -125,9 +130,17 @@ record Announcement(
         return null;
     }
 
+    /** Whether it says nothing new about how to reach the peer. */
+    boolean renews(@Nullable Announcement earlier) {
+        return earlier != null
+                && machineKey.equals(earlier.machineKey)
+                && addresses.equals(earlier.addresses)
+                && relays.equals(earlier.relays);
+    }
+
     /** Whether the peer signed it, and it still holds; one that would hold for much too long does not. */
     boolean holds(long nowMillis, Verifier verifier) {
-        return expiresAtMillis >= nowMillis && expiresAtMillis <= nowMillis + 2 * LIFETIME_MILLIS && isTrue(verifier);
+        return expiresAtMillis >= nowMillis && expiresAtMillis <= nowMillis + LIFETIME_MILLIS_MAX && isTrue(verifier);
     }
 
     /** Whether the peer signed it. */

@@ -1,7 +1,10 @@
 package io.omerta.node.mesh;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.omerta.node.transfer.Inbox;
 import io.omerta.node.transfer.Outbox;
+import io.omerta.protocol.gossip.TokenBucket;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -17,9 +20,9 @@ final class Connection {
     private static final long HURRIED = SECOND / 4;
     private static final int TIMEOUTS_SUSPICIOUS = 3;
 
-    private static final double HANDSHAKES_PER_SECOND = 2;
-    private static final double ANNOUNCEMENTS_PER_SECOND = 100;
-    private static final double FAVOURS_PER_SECOND = 2;
+    private static final int HANDSHAKES_PER_SECOND = 2;
+    private static final int ANNOUNCEMENTS_PER_SECOND = 100;
+    private static final int FAVOURS_PER_SECOND = 2;
 
     final PeerId peer;
 
@@ -73,9 +76,9 @@ final class Connection {
         this.peer = peer;
         this.outbox = new Outbox(firstMessage);
         this.reachability = new Reachability(context);
-        this.handshakes = new TokenBucket(HANDSHAKES_PER_SECOND, now);
-        this.announcements = new TokenBucket(ANNOUNCEMENTS_PER_SECOND, now);
-        this.favours = new TokenBucket(FAVOURS_PER_SECOND, now);
+        this.handshakes = new TokenBucket(HANDSHAKES_PER_SECOND, NANOSECONDS.toMillis(now));
+        this.announcements = new TokenBucket(ANNOUNCEMENTS_PER_SECOND, NANOSECONDS.toMillis(now));
+        this.favours = new TokenBucket(FAVOURS_PER_SECOND, NANOSECONDS.toMillis(now));
         this.passage = new Passage(context, traversal, this, now);
         this.attempts = new Attempts(context, now);
         this.sessions = new SessionPair(context);
@@ -256,6 +259,12 @@ final class Connection {
         path.consider(from, latest, now);
         reader.read(content, from, now);
         flush(now);
+    }
+
+    void pinged(InetSocketAddress from, long now) {
+        if (from.equals(path.address())) {
+            pulse.pinged(now);
+        }
     }
 
     /** The peer has returned a token. */

@@ -1,5 +1,8 @@
 package io.omerta.node.mesh;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.omerta.protocol.gossip.TokenBucket;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
 import java.util.Collections;
@@ -19,7 +22,7 @@ final class Connections {
     private static final long WANTED = 120_000_000_000L;
 
     /** Peers of which nothing is known that begin to be looked for, in a second. */
-    private static final double UNKNOWN_PER_SECOND = 64;
+    private static final int UNKNOWN_PER_SECOND = 64;
 
     private final Backlog incoming = new Backlog(INCOMING_BYTES_MAX);
     private final Backlog outgoing = new Backlog(OUTGOING_BYTES_MAX);
@@ -46,7 +49,7 @@ final class Connections {
         this.agenda = agenda;
         this.begin = begin;
         this.announcement = announcement;
-        this.unknown = new TokenBucket(UNKNOWN_PER_SECOND, agenda.now());
+        this.unknown = new TokenBucket(UNKNOWN_PER_SECOND, NANOSECONDS.toMillis(agenda.now()));
     }
 
     /** All there are, at any time. */
@@ -153,7 +156,7 @@ final class Connections {
         return reached > 0
                 && reached < context.settings.connectionsMax()
                 && !peer.equals(context.identity.peerId())
-                && unknown.take(agenda.now());
+                && unknown.take(NANOSECONDS.toMillis(agenda.now()));
     }
 
     /** Looks for a peer where it has said that it is, until a time in milliseconds since 1970, whenever the statement ends. */

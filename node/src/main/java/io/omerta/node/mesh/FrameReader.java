@@ -48,6 +48,7 @@ final class FrameReader {
                     return false;
                 }
                 frames.pong(from, content.getLong());
+                connection.pinged(from, now);
             }
             case Frame.PONG -> {
                 if (content.remaining() < Long.BYTES) {

@@ -1,6 +1,9 @@
 package io.omerta.node.mesh;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.omerta.node.noise.AeadKey;
+import io.omerta.protocol.gossip.TokenBucket;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -48,8 +51,9 @@ final class Gate {
 
     Gate(MeshContext context, long now) {
         this.context = context;
-        this.all = new TokenBucket(context.settings.handshakesPerSecond(), now);
-        this.unproved = new TokenBucket(Math.max(1, context.settings.handshakesPerSecond() / 2.0), now);
+        this.all = new TokenBucket(context.settings.handshakesPerSecond(), NANOSECONDS.toMillis(now));
+        this.unproved =
+                new TokenBucket(Math.max(1, context.settings.handshakesPerSecond() / 2), NANOSECONDS.toMillis(now));
         this.secret = context.randomBytes(COOKIE_BYTES);
         this.lastSecret = secret;
         this.secretUntil = now + SECRET_LIFETIME_NANOS;
@@ -68,12 +72,12 @@ final class Gate {
         renewSecret(now);
         boolean proved = secrets.isSignedWithCookie(cookie(secret, from), hello, codeAt)
                 || secrets.isSignedWithCookie(cookie(lastSecret, from), hello, codeAt);
-        if (!proved && !unproved.demand(now)) {
+        if (!proved && !unproved.demand(NANOSECONDS.toMillis(now))) {
             return demandCookie(from, hello, secrets);
         }
-        boolean allowed =
-                (neighbour != null && neighbour.take(now)) || prefix(from, now).take(now);
-        if (!allowed || !all.take(now)) {
+        boolean allowed = (neighbour != null && neighbour.take(NANOSECONDS.toMillis(now)))
+                || prefix(from, now).take(NANOSECONDS.toMillis(now));
+        if (!allowed || !all.take(NANOSECONDS.toMillis(now))) {
             context.drop(Drop.TOO_MANY_HANDSHAKES);
             return Verdict.REFUSED;
         }
@@ -82,7 +86,8 @@ final class Gate {
 
     private TokenBucket prefix(InetSocketAddress from, long now) {
         return prefixes.computeIfAbsent(
-                Addresses.prefix(from), key -> new TokenBucket(context.settings.handshakesPerSecondPerPrefix(), now));
+                Addresses.prefix(from),
+                key -> new TokenBucket(context.settings.handshakesPerSecondPerPrefix(), NANOSECONDS.toMillis(now)));
     }
 
     /** Tells a sender the cookie for its address. It is sealed for members, together with the hello that it answers. */

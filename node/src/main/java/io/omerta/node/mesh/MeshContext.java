@@ -54,6 +54,8 @@ final class MeshContext {
     private final EnumMap<Drop, Long> drops = new EnumMap<>(Drop.class);
     private @Nullable MachineCertificate certificate;
     private long lastStamp;
+    private long sentDatagrams;
+    private long sentBytes;
 
     MeshContext(
             Identity identity,
@@ -104,6 +106,7 @@ final class MeshContext {
             if (type < Datagram.DATA || type == Datagram.CALL) { // all others go where something has come from
                 contacts.add(to);
             }
+            count(length);
             effects.send(to, content, length);
         } else if (StandIn.isRoute(to)) {
             Connection relay = routes.relay(StandIn.route(to));
@@ -113,8 +116,18 @@ final class MeshContext {
             }
         } else {
             sockets.add(StandIn.socket(to));
+            count(length);
             effects.sendFrom(StandIn.socket(to), StandIn.real(to), content, length);
         }
+    }
+
+    void count(int datagramBytes) {
+        sentDatagrams++;
+        sentBytes += datagramBytes;
+    }
+
+    MeshStatus.Sent sent() {
+        return new MeshStatus.Sent(sentDatagrams, sentBytes);
     }
 
     /** Whether there is a route that a {@link StandIn} stands for. */

@@ -24,7 +24,7 @@ public final class MeshCore {
     private final Responder responder;
     private final Neighbourhood neighbourhood;
     private final Traversal traversal;
-    private final Requests requests = new Requests();
+    private final Requests requests;
     private final Delivery delivery;
     private final Intake intake;
 
@@ -37,6 +37,7 @@ public final class MeshCore {
             MeshEffects effects,
             long now) {
         this.context = new MeshContext(identity, network, settings, surroundings, effects);
+        this.requests = new Requests(surroundings.epochMillis());
         this.agenda = new Agenda(now);
         this.connections = new Connections(context, agenda, this::begin, this::announcement);
         this.responder = new Responder(context, connections.all(), now);
@@ -236,7 +237,8 @@ public final class MeshCore {
                 traversal.status(true, agenda.now()),
                 traversal.status(false, agenda.now()),
                 traversal.relays(agenda.now()),
-                traversal.desk().status(agenda.now()));
+                traversal.desk().status(agenda.now()),
+                context.sent());
     }
 
     /** The peers that can be reached. */

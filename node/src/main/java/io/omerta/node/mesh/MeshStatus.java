@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param ipv6 the same for IPv6
  * @param relays through whom others can reach this node if they cannot do so directly
  * @param relay what this node carries for others
+ * @param sent what it has sent since its start
  */
 public record MeshStatus(
         List<Peer> peers,
@@ -25,7 +26,11 @@ public record MeshStatus(
         NatStatus ipv4,
         NatStatus ipv6,
         List<PeerId> relays,
-        RelayStatus relay) {
+        RelayStatus relay,
+        Sent sent) {
+    /** @param bytes UDP payload, without IP and UDP headers */
+    public record Sent(long datagrams, long bytes) {}
+
     /**
      * A peer.
      *
@@ -46,6 +51,18 @@ public record MeshStatus(
             long silentNanos,
             long roundTripNanos,
             int queuedBytes) {}
+
+    /** For a mesh that has sent nothing. */
+    public MeshStatus(
+            List<Peer> peers,
+            List<InetSocketAddress> announced,
+            Map<Drop, Long> drops,
+            NatStatus ipv4,
+            NatStatus ipv6,
+            List<PeerId> relays,
+            RelayStatus relay) {
+        this(peers, announced, drops, ipv4, ipv6, relays, relay, new Sent(0, 0));
+    }
 
     public MeshStatus {
         peers = List.copyOf(peers);

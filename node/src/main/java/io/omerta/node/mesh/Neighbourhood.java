@@ -1,5 +1,7 @@
 package io.omerta.node.mesh;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.omerta.protocol.wire.PeerId;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
@@ -13,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class Neighbourhood {
     private static final long SECOND = 1_000_000_000L;
 
-    /** How often this node announces itself anew; an announcement holds six times as long. */
-    private static final long RENEWAL = 600 * SECOND;
+    private static final long RENEWAL = 3_600 * SECOND;
+
+    /** A larger jump of the calendar may make others ignore the current announcement. */
+    private static final long JUMP_MILLIS = 120_000;
 
     /** After a change of address, observations settle before they are announced. */
     private static final long SETTLING = SECOND;
-
-    private static final int FANOUT = 8;
 
     /** How many neighbours are asked at once where a peer is. */
     private static final int ASKED = 3;
@@ -27,6 +29,7 @@ final class Neighbourhood {
     private final MeshContext context;
     private final Connections connections;
     private final PeerBook book;
+    private final AnnouncementRelay forwarding;
     private final NeighbourSearch search;
     private final Acquaintances acquaintances;
     private final OwnAddresses addresses;
@@ -34,6 +37,7 @@ final class Neighbourhood {
     private List<InetSocketAddress> announced = List.of();
     private List<PeerId> relays = List.of();
     private @Nullable Announcement own;
+    private long announcedAt;
     private long announceAt;
 
     Neighbourhood(MeshContext context, Connections connections) {
@@ -43,6 +47,7 @@ final class Neighbourhood {
             Connection connection = connections.get(peer);
             return connection != null && connection.isMet();
         });
+        this.forwarding = new AnnouncementRelay(context, connections);
         this.search = new NeighbourSearch(context, connections, book);
         this.acquaintances = new Acquaintances(context, connections, book);
         this.addresses = new OwnAddresses(context.settings.advertised());
@@ -70,7 +75,9 @@ final class Neighbourhood {
         seeds.forEach(seed -> seed.tick(now, connections.all()));
         acquaintances.tick(now);
         search.tick(now);
-        if (now >= announceAt || isOutOfDate()) {
+        forwarding.tick(now);
+        if (now >= announceAt || hasClockJumped(now)) {
+            announcedAt = now;
             announceAt = now + RENEWAL;
             announced = addresses.toAnnounce();
             own = Announcement.issue(
@@ -80,16 +87,16 @@ final class Neighbourhood {
                     relays,
                     context.stamp(),
                     context.surroundings.epochMillis());
-            spread(List.of(own), null, now);
+            forwarding.forwardNow(List.of(own), null, now);
         }
     }
 
     /** The calendar may jump: the machine has slept, or its clock was set. */
-    private boolean isOutOfDate() {
+    private boolean hasClockJumped(long now) {
         long ageMillis = own == null
                 ? 0
                 : context.surroundings.epochMillis() - (own.expiresAtMillis() - Announcement.LIFETIME_MILLIS);
-        return Math.abs(ageMillis) > RENEWAL / 1_000_000;
+        return Math.abs(ageMillis - (now - announcedAt) / 1_000_000) > JUMP_MILLIS;
     }
 
     long wakeAt() {
@@ -148,7 +155,7 @@ final class Neighbourhood {
         if (own != null) {
             greeting.add(own);
         }
-        send(connection, greeting, now);
+        AnnouncementRelay.send(connection, greeting, now);
     }
 
     /** Asks some neighbours where a peer is, if that is not known. */
@@ -163,26 +170,32 @@ final class Neighbourhood {
     /** A neighbour asks where a peer is. */
     void asked(Connection by, PeerId wanted, long now) {
         Announcement announcement = book.get(wanted);
-        if (announcement != null && by.announcements.take(now)) {
-            send(by, List.of(announcement), now);
+        if (announcement != null && by.announcements.take(NANOSECONDS.toMillis(now))) {
+            AnnouncementRelay.send(by, List.of(announcement), now);
         }
     }
 
     /** Takes announcements, looks for peers that are new and passes on what is. */
     void learn(byte[] encoded, Connection from, long now) {
-        List<Announcement> news = decode(encoded).stream()
-                .filter(announcement -> from.announcements.take(now))
-                .filter(book::learn)
-                .toList();
-        for (Announcement announcement : news) {
+        List<Announcement> changes = new ArrayList<>();
+        for (Announcement announcement : decode(encoded)) {
+            boolean isRenewal = announcement.renews(book.get(announcement.peer()));
+            if (!from.announcements.take(NANOSECONDS.toMillis(now)) || !book.learn(announcement)) {
+                continue;
+            }
+            if (isRenewal) {
+                forwarding.forwardLater(announcement, from.peer, now);
+            } else {
+                changes.add(announcement);
+            }
             Connection known = connections.get(announcement.peer());
             if (known != null) {
                 known.announced(announcement, announcement.expiresAtMillis());
             }
         }
-        if (!news.isEmpty()) {
-            search.heardOf(news, now);
-            spread(news, from, now);
+        if (!changes.isEmpty()) {
+            search.heardOf(changes, now);
+            forwarding.forwardNow(changes, from, now);
         }
     }
 
@@ -193,16 +206,6 @@ final class Neighbourhood {
             return List.of();
         }
         return announcements;
-    }
-
-    private void spread(List<Announcement> news, @Nullable Connection except, long now) {
-        List<Connection> others = new ArrayList<>(connections.reached());
-        others.remove(except);
-        context.drawn(FANOUT, others).forEach(other -> send(other, news, now));
-    }
-
-    private static void send(Connection to, List<Announcement> announcements, long now) {
-        to.send(MessageKind.encode(MessageKind.ANNOUNCEMENTS, PeerBook.encode(announcements)), now);
     }
 
     byte[] remember() {

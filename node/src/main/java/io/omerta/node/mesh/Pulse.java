@@ -4,6 +4,10 @@ package io.omerta.node.mesh;
 final class Pulse {
     private static final long SECOND = 1_000_000_000;
     private static final long KEEPALIVE = 15 * SECOND;
+
+    /** Shorter than the keepalive, so that the two ends take turns. */
+    private static final long AFTER_ITS_PING = 14 * SECOND;
+
     private static final long SUSPICION = 3 * SECOND;
     private static final long GONE = 45 * SECOND;
 
@@ -12,10 +16,12 @@ final class Pulse {
 
     private long heardAt;
     private long askedAt;
+    private long pingedAt;
     private long unansweredSince = Long.MAX_VALUE;
 
     Pulse(long now) {
         this.heardAt = now;
+        this.pingedAt = now - AFTER_ITS_PING;
     }
 
     /** Something has come from the peer. */
@@ -34,6 +40,11 @@ final class Pulse {
     void asked(long now) {
         askedAt = now;
         unansweredSince = Math.min(unansweredSince, now);
+    }
+
+    /** The peer's ping came along the path. With its answer, that keeps the path open in both directions. */
+    void pinged(long now) {
+        pingedAt = now;
     }
 
     /** There is another path, of which nothing is known. */
@@ -61,6 +72,9 @@ final class Pulse {
 
     /** Whether the peer is to be asked again. */
     boolean isDue(long now) {
-        return now - askedAt >= (isUnanswered() ? PING_AGAIN : KEEPALIVE);
+        if (isUnanswered()) {
+            return now - askedAt >= PING_AGAIN;
+        }
+        return now - askedAt >= (now - pingedAt < AFTER_ITS_PING ? 2 * KEEPALIVE : KEEPALIVE);
     }
 }

@@ -12,7 +12,12 @@ final class Requests {
     private record Waiting(Connection of, long until) {}
 
     private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
-    private long next = 1;
+    private long next;
+
+    /** Numbers depend on the start time, so a late response to a request from before a restart matches no new one. */
+    Requests(long epochMillis) {
+        this.next = (epochMillis << 20) + 1;
+    }
 
     /** Notes a request and gives its number, or 0 if too many are waiting. */
     long add(Connection of, long until) {

@@ -1,5 +1,7 @@
 package io.omerta.node.mesh;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.omerta.protocol.wire.PeerId;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
@@ -155,7 +157,8 @@ final class Traversal {
             case Control.CLOSED -> client.closed(from, control, now);
             case Control.CHECK -> check(from, control.number(), now);
             case Control.CALL -> {
-                if (from.favours.take(now) && control.addresses().size() == 1) {
+                if (from.favours.take(NANOSECONDS.toMillis(now))
+                        && control.addresses().size() == 1) {
                     call(control.addresses().get(0), 0, control.number());
                 }
             }
@@ -167,7 +170,7 @@ final class Traversal {
     /** A peer wants to know whether others reach it: from another port of this node, and from somebody else's address. */
     private void check(Connection from, long token, long now) {
         InetSocketAddress address = from.path();
-        if (address == null || !from.isDirect() || !from.favours.take(now)) {
+        if (address == null || !from.isDirect() || !from.favours.take(NANOSECONDS.toMillis(now))) {
             return;
         }
         call(address, CHECK_SOCKET, token);
@@ -184,6 +187,7 @@ final class Traversal {
             if (socket == 0) {
                 context.send(address, call, call.length);
             } else {
+                context.count(call.length);
                 context.effects.sendFrom(socket, address, call, call.length);
                 context.effects.closeSocket(socket);
             }

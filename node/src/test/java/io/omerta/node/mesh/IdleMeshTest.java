@@ -1,0 +1,103 @@
+package io.omerta.node.mesh;
+
+import static io.omerta.node.mesh.SimulatedNetwork.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.crypto.Ed25519Verifier;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What it costs to keep links and addresses alive. */
+class IdleMeshTest {
+    private static final int IP_AND_UDP_BYTES = 28;
+
+    private final SimulatedNetwork network = new SimulatedNetwork(5);
+    private final SimulatedNode hub = node(1);
+    private final SimulatedNode left = node(2).knows(hub);
+    private final SimulatedNode right = node(3).knows(hub);
+
+    private SimulatedNode node(int number) {
+        return SimulatedNode.at(network, number, SimulatedNode.NETWORK, MeshSettings.DEFAULT.seeking(0));
+    }
+
+    @BeforeEach
+    void settle() {
+        network.runFor(800 * SECOND); // until NAT detection has ended
+        network.capture(true);
+    }
+
+    private Announcement announcement(int member, int sequence, int port) {
+        return Announcement.issue(
+                SimulatedNode.identity(member).signer(),
+                new byte[32],
+                List.of(SimulatedNetwork.address("192.0.2.200", port)),
+                List.of(),
+                sequence,
+                left.epochMillis());
+    }
+
+    private void announceFiveMembers(int sequence, int port) {
+        for (int member = 10; member < 15; member++) {
+            left.sendRaw(
+                    hub, MessageKind.ANNOUNCEMENTS, PeerBook.encode(List.of(announcement(member, sequence, port))));
+            network.runFor(SECOND);
+        }
+    }
+
+    /** No other data datagram of an idle mesh is as long as a signed announcement. */
+    private long announcementDatagrams(SimulatedNode from, SimulatedNode to) {
+        return network.captured().stream()
+                .filter(each -> each.from().equals(from.address) && each.to().equals(to.address))
+                .map(SimulatedNetwork.Captured::content)
+                .filter(bytes -> bytes[Datagram.TYPE_AT] >= Datagram.DATA && bytes.length > 190)
+                .count();
+    }
+
+    @Test
+    void changesAreForwardedAtOnceAndRenewalsInOneBatch() {
+        announceFiveMembers(1, 1);
+        assertEquals(5, announcementDatagrams(hub, right));
+        announceFiveMembers(2, 1);
+        assertEquals(5, announcementDatagrams(hub, right));
+        network.runFor(70 * SECOND);
+        assertEquals(6, announcementDatagrams(hub, right));
+        announceFiveMembers(3, 2);
+        assertEquals(11, announcementDatagrams(hub, right));
+    }
+
+    @Test
+    void anIdleLinkCostsUnderAMegabyteADayAndAddressesAreRenewedHourly() {
+        MeshStatus.Sent before = left.core.status().sent();
+        network.runFor(3_000 * SECOND);
+        assertEquals(0, announcementDatagrams(left, hub));
+        network.runFor(4_200 * SECOND);
+        MeshStatus.Sent after = left.core.status().sent();
+
+        long bytesPerDay =
+                12 * (after.bytes() - before.bytes() + IP_AND_UDP_BYTES * (after.datagrams() - before.datagrams()));
+        System.out.println("PERDAY " + bytesPerDay);
+        assertTrue(bytesPerDay > 500_000 && bytesPerDay < 1_000_000, bytesPerDay + " bytes");
+        assertEquals(List.of(), hub.left);
+        left.send(right, new byte[1]); // the first announcement of the receiver has expired by now
+        network.runUntil(() -> !right.received.isEmpty(), 5 * SECOND);
+    }
+
+    @Test
+    void aNodeWhoseClockIsSetAnnouncesItselfAgain() {
+        left.clockErrorMillis = -15 * 60_000;
+        network.runFor(2 * SECOND);
+        assertEquals(1, announcementDatagrams(left, hub));
+    }
+
+    @Test
+    void anAnnouncementIsValidFromTenMinutesBeforeItsIssueFor110MinutesAfter() {
+        Announcement issued = announcement(10, 1, 1);
+        for (int minutes : List.of(-11, -10, 110, 111)) {
+            assertEquals(
+                    minutes == -10 || minutes == 110,
+                    issued.holds(left.epochMillis() + minutes * 60_000L, new Ed25519Verifier(1)));
+        }
+    }
+}
