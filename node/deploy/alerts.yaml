@@ -27,3 +27,8 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} does not keep up with its messages"}
+      - alert: OmertaLedgerCapacity
+        expr: omerta_ledger_capacity_ratio >= 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "the ledger of {{ $labels.instance }} is outgrowing its heap; see omerta node status"}

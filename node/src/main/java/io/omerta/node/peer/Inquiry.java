@@ -65,7 +65,7 @@ final class Inquiry implements AutoCloseable {
                         INPUT_BYTES_MAX,
                         clock.steady(),
                         new InMemoryJournal(),
-                        new LinkCarrier(numbers, () -> link),
+                        new LinkCarrier(numbers, () -> link, frame -> {}),
                         failed),
                 this::take);
     }

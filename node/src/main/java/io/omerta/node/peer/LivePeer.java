@@ -203,6 +203,7 @@ public final class LivePeer implements AutoCloseable {
     private final Ports ports;
     private final PeerNumbers numbers;
     private final Carrier carrier;
+    private final LinkTraffic traffic = new LinkTraffic();
     private final SessionBook book;
 
     // Both are guarded by this object.
@@ -221,7 +222,7 @@ public final class LivePeer implements AutoCloseable {
         this.ports = ports;
         this.book = book;
         this.numbers = new PeerNumbers(self.identity().peerId(), NUMBERS_MAX);
-        this.carrier = new LinkCarrier(numbers, () -> link);
+        this.carrier = new LinkCarrier(numbers, () -> link, traffic::countSent);
         this.life = caution == null ? acting() : listening(caution);
     }
 
@@ -427,6 +428,10 @@ public final class LivePeer implements AutoCloseable {
                 : answer.handle((given, failure) -> failure == null ? given : now.answer(question));
     }
 
+    public LinkTraffic traffic() {
+        return traffic;
+    }
+
     /** Inputs that wait. */
     public int waitingInputs() {
         return life.host().waitingInputs();
@@ -463,6 +468,7 @@ public final class LivePeer implements AutoCloseable {
         @Override
         public void received(PeerId from, byte[] message) {
             Life now = life;
+            traffic.countReceived(message);
             int sender = numbers.number(from);
             if (now.recollection() == null && Recall.isQuestion(message)) {
                 now.host()

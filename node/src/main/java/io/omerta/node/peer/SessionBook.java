@@ -66,6 +66,11 @@ public final class SessionBook implements PeerObserver {
         }
 
         @Override
+        public void clockDiffers(PeerId neighbour) {
+            gossipRefused.accept(neighbour, GossipRefusal.WRONG_TIME);
+        }
+
+        @Override
         public void lied(PeerId liar) {
             countProof();
         }

@@ -17,8 +17,10 @@ import java.util.function.Function;
 
 /** Asks the neighbours for their time, and lets the node's clock take the computer's only by their word. */
 final class NeighbourClocks implements AutoCloseable {
-    /** Who is new is asked at the next look. */
-    private static final int LOOKS_BETWEEN_QUESTIONS = 20;
+    /** A new neighbour is asked at the next look. In between, greetings show a clock that goes wrong. */
+    private static final int LOOKS_BETWEEN_QUESTIONS = 600;
+
+    private static final int LOOKS_WHILE_IN_DOUBT = 20;
 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -84,7 +86,11 @@ final class NeighbourClocks implements AutoCloseable {
         votes.keep(neighbours::areConnected);
         settlingLooks = now.jumps() == jumps ? Math.max(0, settlingLooks - 1) : LOOKS_TO_SETTLE;
         jumps = now.jumps();
-        boolean all = looks++ % LOOKS_BETWEEN_QUESTIONS == 0 || settlingLooks > 0;
+        boolean isInDoubt = now.isHeld() || !votes.isNotAhead(now);
+        boolean all = looks % (isInDoubt ? LOOKS_WHILE_IN_DOUBT : LOOKS_BETWEEN_QUESTIONS) == 0 || settlingLooks > 0;
+        if (looks++ % LOOKS_WHILE_IN_DOUBT == 0) {
+            asked.removeAll(neighbours.withOtherClocks());
+        }
         asked.removeIf(peer -> all || !neighbours.areConnected(peer));
         if (now.isHeld()) {
             judge(now);

@@ -76,6 +76,10 @@ final class Neighbours {
         }
     }
 
+    Set<PeerId> withOtherClocks() {
+        return clocks.sayers();
+    }
+
     /** A neighbour's clock is as good as this one. */
     void clockAgrees(PeerId peer) {
         clocks.unsay(peer);

@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.rent.Office;
+import io.omerta.protocol.peer.Traffic;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -15,8 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongBiFunction;
 
 /** What a node counts and measures of itself. */
 final class NodeMetrics {
@@ -40,15 +43,16 @@ final class NodeMetrics {
 
     void watch(LongSupplier journalBytes, Office office) {
         build();
+        traffic();
         CounterWithCallback.builder()
                 .name("omerta_tunnel_bytes")
-                .help("What went through the tunnels of machines, rented or rented out")
+                .help("Bytes through the tunnels of VMs, rented or provided")
                 .labelNames("direction")
                 .callback(each -> office.traffic().bytes().forEach((direction, bytes) -> each.call(bytes, direction)))
                 .register(registry);
         CounterWithCallback.builder()
                 .name("omerta_tunnel_dropped")
-                .help("Frames of machines and messages of their tunnels that were ignored")
+                .help("Dropped Ethernet frames of VMs and tunnel messages")
                 .labelNames("reason")
                 .callback(each -> office.traffic().dropped().forEach((reason, count) -> each.call(count, reason)))
                 .register(registry);
@@ -56,14 +60,21 @@ final class NodeMetrics {
                 "omerta_ready",
                 "1 if the node can take part in sessions",
                 () -> node.troubles().isEmpty() ? 1 : 0);
-        gauge("omerta_inputs_waiting", "Messages and commands that wait for the machine", node.peer()::waitingInputs);
-        gauge("omerta_machines", "Machines that are rented out", office::size);
+        gauge(
+                "omerta_inputs_waiting",
+                "Messages and commands queued for the protocol engine",
+                node.peer()::waitingInputs);
+        gauge("omerta_machines", "VMs that are rented out", office::size);
         gauge(
                 "omerta_sessions_open",
                 "Sessions that have begun and not ended",
                 node.peer().book()::open);
+        gauge(
+                "omerta_ledger_capacity_ratio",
+                "Size of the ledger, as a share of what the heap supports",
+                this::ledgerShare);
         gauge("omerta_journal_bytes", "Length of the journal", journalBytes::getAsLong);
-        gauge("omerta_disk_free_bytes", "Room on the disk of the node's folder", this::freeBytes);
+        gauge("omerta_disk_free_bytes", "Free space on the disk of the node's folder", this::freeBytes);
         gauge("omerta_peers_connected", "Peers that can be reached", () -> node.meshStatus().peers().stream()
                 .filter(MeshStatus.Peer::connected)
                 .count());
@@ -87,13 +98,8 @@ final class NodeMetrics {
                                 ShortPeerId.of(peer.peer()).hex())))
                 .register(registry);
         CounterWithCallback.builder()
-                .name("omerta_relayed_bytes")
-                .help("What was carried for members that cannot reach each other")
-                .callback(each -> each.call((double) node.meshStatus().relay().bytes()))
-                .register(registry);
-        CounterWithCallback.builder()
                 .name("omerta_refusals")
-                .help("What others sent that came to nothing")
+                .help("Messages and statements that were refused")
                 .labelNames("reason")
                 .callback(each -> node.peer().book().refusals().forEach((reason, count) -> each.call(count, reason)))
                 .register(registry);
@@ -107,9 +113,49 @@ final class NodeMetrics {
                 .register(registry);
         GaugeWithCallback.builder()
                 .name("omerta_sessions")
-                .help("Machines of sessions by their state")
+                .help("State machines of sessions, by state")
                 .labelNames("transaction", "role", "state")
                 .callback(each -> sessions().forEach((labels, count) -> each.call(count, labels.split(" "))))
+                .register(registry);
+    }
+
+    private void traffic() {
+        byKind("omerta_messages", "Protocol messages, without retransmissions", Traffic::messages);
+        byKind("omerta_message_bytes", "Payload of protocol messages", Traffic::bytes);
+        counter(
+                "omerta_datagrams_sent",
+                "UDP datagrams sent, including pings, handshakes and tunnels",
+                () -> node.meshStatus().sent().datagrams());
+        counter("omerta_datagram_bytes_sent", "UDP payload sent, without IP and UDP headers", () -> node.meshStatus()
+                .sent()
+                .bytes());
+        counter(
+                "omerta_relayed_bytes",
+                "Bytes relayed for members that cannot reach each other",
+                () -> node.meshStatus().relay().bytes());
+    }
+
+    private void byKind(String name, String help, ToLongBiFunction<Traffic, Traffic.Kind> count) {
+        CounterWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames("direction", "kind")
+                .callback(each -> {
+                    Traffic sent = node.peer().traffic().sent();
+                    Traffic received = node.peer().traffic().received();
+                    for (Traffic.Kind kind : Traffic.Kind.values()) {
+                        each.call((double) count.applyAsLong(sent, kind), "sent", kind.label());
+                        each.call((double) count.applyAsLong(received, kind), "received", kind.label());
+                    }
+                })
+                .register(registry);
+    }
+
+    private void counter(String name, String help, LongSupplier value) {
+        CounterWithCallback.builder()
+                .name(name)
+                .help(help)
+                .callback(each -> each.call((double) value.getAsLong()))
                 .register(registry);
     }
 
@@ -124,10 +170,19 @@ final class NodeMetrics {
         }
         Info.builder()
                 .name("omerta_build_info")
-                .help("What runs")
+                .help("Version and commit of the running program")
                 .labelNames("version", "commit")
                 .register(registry)
                 .addLabelValues(built.getProperty("version", "unknown"), built.getProperty("commit", "unknown"));
+    }
+
+    /** An overloaded node must still serve its other metrics. */
+    private double ledgerShare() {
+        return node.peer()
+                .look(peer -> LedgerCapacity.of(peer).usedShare())
+                .exceptionally(busy -> Double.NaN)
+                .completeOnTimeout(Double.NaN, 1, TimeUnit.SECONDS)
+                .join();
     }
 
     private double freeBytes() {

@@ -24,6 +24,7 @@ final class NodeWarnings {
                 .ifPresentOrElse(warnings::add, () -> warnings.addAll(differences(node)));
         node.look(peer -> absentAnchors(peer, node)).ifPresent(warnings::add);
         node.look(peer -> missingWitnesses(peer, node)).ifPresent(warnings::add);
+        node.look(LedgerCapacity::of).warning().ifPresent(warnings::add);
         node.unconfined().ifPresent(warnings::add);
         new NodeSupply(node).warning().ifPresent(warnings::add);
         return warnings;

@@ -1,0 +1,212 @@
+package io.omerta.node.service;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.node.host.HostClock;
+import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.peer.NetworkTerms;
+import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.Traffic;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.RunContext;
+import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.scenarios.run.ScenarioRun;
+import io.omerta.sim.network.session.SessionWorkload;
+import io.omerta.sim.record.Metric;
+import io.omerta.sim.replication.CancellationToken;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three founders send the same in two hours, whether a run reports it or {@code /metrics} does. */
+@Timeout(300)
+class TrafficByKindIT {
+    private static final int NODES = 3;
+    private static final long SECONDS = 7_230;
+
+    /** Left out, because only live nodes ask their neighbours for their own chain when they start. */
+    private static final long START_SECONDS = 930;
+
+    private static final long STEP_SECONDS = 5;
+
+    private static final String SCENARIO =
+            """
+            schema_version: 2
+            name: founders
+            replications: 1
+            network: {preset: omerta, nodes: %d, loss: off, overlay: {type: complete}}
+            workload:
+              type: sessions
+              signer: ed25519
+              locks: [{at: 1 d, consumer: node_0, provider: node_1, amount: 1 cr}]
+              metered: {founders: all, gossip: live}
+            """
+                    .formatted(NODES);
+
+    private static final Pattern SENT =
+            Pattern.compile("omerta_(?:message_)?(messages|bytes)_total\\{direction=\"sent\",kind=\"(\\w+)\"} (\\S+)");
+
+    /** Starts when simulated clocks do, and moves only when the test says so. */
+    private static final class SteppedClock implements HostClock {
+        final AtomicLong elapsed = new AtomicLong();
+
+        @Override
+        public long wallNanos() {
+            return TimeUnit.MILLISECONDS.toNanos(SessionWorkload.clockMillis(elapsed.get()));
+        }
+
+        @Override
+        public long elapsedNanos() {
+            return elapsed.get();
+        }
+    }
+
+    private final SteppedClock clock = new SteppedClock();
+    private final List<RunningNode> nodes = new ArrayList<>();
+    private final List<URI> pages = new ArrayList<>();
+
+    @TempDir
+    private Path root;
+
+    @AfterEach
+    void stop() {
+        nodes.forEach(RunningNode::close);
+    }
+
+    private void found() throws IOException {
+        Map<PeerId, Long> balances = new TreeMap<>();
+        List<Signer> signers = new ArrayList<>();
+        for (int i = 0; i < NODES; i++) {
+            signers.add(folder(i).create(new NetworkKey(new byte[NetworkKey.BYTES]), null, new SecureRandom()));
+            balances.put(signers.get(i).peerId(), 100_000_000L);
+        }
+        for (int i = 0; i < NODES; i++) {
+            folder(i)
+                    .found(
+                            Chain.begin(SessionWorkload.clockMillis(0), signers.get(i), new Sha256Hasher()),
+                            NetworkTerms.founded(balances));
+            start(folder(i));
+        }
+    }
+
+    private NodeFolder folder(int node) {
+        return new NodeFolder(root.resolve("node" + node));
+    }
+
+    private void start(NodeFolder folder) throws IOException {
+        String http;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            http = "127.0.0.1:" + free.getLocalPort();
+        }
+        Files.writeString(folder.config(), "listen: {address: 127.0.0.1, port: 0}\nadmin: {http: '" + http + "'}\n");
+        folder.introduce(nodes.stream().map(TestNodes::address).toList());
+        nodes.add(TestNodes.start(folder, clock));
+        pages.add(URI.create("http://" + http + "/metrics"));
+    }
+
+    /** Each look wakes the node, which then fires its due timers. */
+    private boolean isAllDelivered() {
+        long underWay = 0;
+        for (RunningNode node : nodes) {
+            node.look(Peer::chain);
+            underWay += messages(node.peer().traffic().sent())
+                    - messages(node.peer().traffic().received());
+        }
+        return underWay == 0;
+    }
+
+    private static long messages(Traffic traffic) {
+        return Arrays.stream(Traffic.Kind.values()).mapToLong(traffic::messages).sum();
+    }
+
+    private Map<String, Double> live(long untilSeconds) throws IOException, InterruptedException {
+        TestNodes.await(() -> nodes.stream()
+                .allMatch(one -> nodes.stream()
+                                .filter(other -> one.isConnected(other.peerId()))
+                                .count()
+                        == NODES - 1));
+        while (clock.elapsedNanos() < TimeUnit.SECONDS.toNanos(untilSeconds)) {
+            clock.elapsed.addAndGet(TimeUnit.SECONDS.toNanos(STEP_SECONDS));
+            for (int round = 0; round < 3; round++) { // timers, requests, answers
+                TestNodes.await(this::isAllDelivered);
+            }
+        }
+        Map<String, Double> sent = new TreeMap<>();
+        for (URI page : pages) {
+            try (InputStream body = page.toURL().openStream()) {
+                SENT.matcher(new String(body.readAllBytes(), StandardCharsets.UTF_8))
+                        .results()
+                        .forEach(line -> sent.merge(
+                                "traffic." + line.group(1) + "." + line.group(2),
+                                Double.valueOf(line.group(3)),
+                                Double::sum));
+            }
+        }
+        return sent;
+    }
+
+    private Map<String, Double> simulated(long untilSeconds) {
+        Map<String, Double> simulated = new TreeMap<>();
+        Scenario scenario =
+                ScenarioLoader.loadText("founders.yaml", SCENARIO, root, List.of("duration=" + untilSeconds + " s"));
+        RunContext context = new RunContext(
+                1,
+                new RunCommandLine(List.of(), "founders.yaml", "", List.of()),
+                "",
+                false,
+                Clock.systemUTC(),
+                (variant, completed, total, events) -> {},
+                new CancellationToken(),
+                variant -> ScenarioReplication.UNWATCHED);
+        for (Metric metric : ScenarioRun.run(scenario, context).result().metrics()) {
+            if (metric.name().startsWith("traffic.")) {
+                simulated.put(metric.name(), metric.perReplication().get(0));
+            }
+        }
+        return simulated;
+    }
+
+    @Test
+    void messagesAndBytesOfEveryKindAgreeWithinATenth() throws Exception {
+        Map<String, Double> simulatedAtStart = simulated(START_SECONDS);
+        Map<String, Double> simulated = simulated(SECONDS);
+        found();
+        Map<String, Double> liveAtStart = live(START_SECONDS);
+        Map<String, Double> live = live(SECONDS);
+
+        assertEquals(2 * Traffic.Kind.values().length, live.size());
+        assertEquals(simulated.keySet(), live.keySet());
+        assertAll(simulated.keySet().stream().map(name -> () -> {
+            assertTrue(simulated.get(name) > 0 && live.get(name) > 0, name);
+            double expected = simulated.get(name) - simulatedAtStart.get(name);
+            assertEquals(expected, live.get(name) - liveAtStart.get(name), expected / 10, name);
+        }));
+    }
+}
