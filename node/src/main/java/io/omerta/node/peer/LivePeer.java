@@ -20,6 +20,7 @@ import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.money.node.MoneyChoices;
 import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.peer.AddressBook;
 import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
@@ -59,6 +60,7 @@ public final class LivePeer implements AutoCloseable {
      * @param rateMicros what an hour of its machines costs
      * @param provenMillis for how long it must have listened to a neighbour before that one becomes its witness
      * @param choices of its owner
+     * @param storage where it keeps statements
      */
     public record Self(
             NodeIdentity identity,
@@ -68,7 +70,30 @@ public final class LivePeer implements AutoCloseable {
             SortedMap<PeerId, Long> believedMicros,
             long rateMicros,
             long provenMillis,
-            MoneyChoices choices) {
+            MoneyChoices choices,
+            StatementStorage storage) {
+        /** With statements on the heap. */
+        public Self(
+                NodeIdentity identity,
+                Chain chain,
+                NetworkTerms terms,
+                PeerLimits limits,
+                SortedMap<PeerId, Long> believedMicros,
+                long rateMicros,
+                long provenMillis,
+                MoneyChoices choices) {
+            this(
+                    identity,
+                    chain,
+                    terms,
+                    limits,
+                    believedMicros,
+                    rateMicros,
+                    provenMillis,
+                    choices,
+                    StatementStorage.HEAP);
+        }
+
         /** With the default choices. */
         public Self(
                 NodeIdentity identity,
@@ -143,6 +168,7 @@ public final class LivePeer implements AutoCloseable {
                     ? ofVersion1
                     : ofVersion1.with(MoneySetup.ofNode(metered.money(), believedMicros, rateMicros, choices)
                             .withCarried(metered.carried())
+                            .withStorage(storage)
                             .withProvenSeconds(provenMillis / 1_000));
         }
     }

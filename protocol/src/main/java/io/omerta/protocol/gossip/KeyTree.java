@@ -4,7 +4,10 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.wire.ByteString;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +28,9 @@ public final class KeyTree {
 
     /** Either a leaf, which has marks and no children, or not. */
     private static final class Node {
-        TreeSet<Mark> marks = new TreeSet<>();
+        /** Sorted. A list takes a tenth of the memory of a tree. */
+        List<Mark> marks = new ArrayList<>(0);
+
         Node @Nullable [] children;
         int size;
 
@@ -46,7 +51,8 @@ public final class KeyTree {
     }
 
     public void add(Mark mark) {
-        if (leaf(mark).marks.contains(mark)) {
+        int place = Collections.binarySearch(leaf(mark).marks, mark);
+        if (place >= 0) {
             return;
         }
         Node node = root;
@@ -59,14 +65,14 @@ public final class KeyTree {
             }
             node = node.children[mark.digit(depth++)];
         }
-        node.marks.add(mark);
+        node.marks.add(~place, mark);
         if (node.size > LEAF_MARKS_MAX) {
             split(node, depth);
         }
     }
 
     public void remove(Mark mark) {
-        if (!leaf(mark).marks.contains(mark)) {
+        if (Collections.binarySearch(leaf(mark).marks, mark) < 0) {
             return;
         }
         Node node = root;
@@ -80,13 +86,13 @@ public final class KeyTree {
             if (node.size <= LEAF_MARKS_MAX) {
                 TreeSet<Mark> marks = new TreeSet<>();
                 collect(node, marks);
-                node.marks = marks;
+                node.marks = new ArrayList<>(marks);
                 node.children = null;
                 break;
             }
             node = node.children[mark.digit(depth++)];
         }
-        node.marks.remove(mark);
+        node.marks.remove(Collections.binarySearch(node.marks, mark));
     }
 
     /** Hash of all marks that begin with some digits; {@link Mark#NOTHING} if there are none. */
@@ -163,7 +169,7 @@ public final class KeyTree {
             child.size++;
             child.summary = null;
         }
-        node.marks = new TreeSet<>();
+        node.marks = List.of();
         node.children = children;
         for (Node child : children) {
             if (child.size > LEAF_MARKS_MAX) {

@@ -19,7 +19,7 @@ final class CompactedJournal {
                         restored.gossip().checkpoint(),
                         SeenHead.withoutTheMiddle(parts.heads()),
                         KeptBeacons.latest(parts.beacons()),
-                        restored.money().map(MoneyNode::checkpoint).orElse(parts.money()),
+                        restored.money().map(MoneyNode::lazyCheckpoint).orElse(parts.money()),
                         parts.versions())
                 .joined();
     }

@@ -1,8 +1,10 @@
 package io.omerta.protocol.peer;
 
+import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.session.JournalCompaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * Drops the inputs of ended sessions from the beginning of a journal, with memory for what is kept and little more. Unlike {@link
@@ -47,6 +49,21 @@ public final class JournalThinning {
         if (newBytes >= Math.max(batchBytes, keptBytes / 2)) {
             thin();
         }
+    }
+
+    /**
+     * Thins a whole journal. Entries of money are not copied: if they are lazy, they take no memory.
+     *
+     * @param held is told {@link #heldBytes} as it changes, and may throw to give up
+     */
+    public List<byte[]> thinned(List<byte[]> journal, LongConsumer held) {
+        for (byte[] entry : journal) {
+            if (!PeerJournal.Part.MONEY.wrote(entry)) {
+                add(entry);
+                held.accept(heldBytes());
+            }
+        }
+        return LazyEntries.concat(entries(), LazyEntries.filter(journal, PeerJournal.Part.MONEY::wrote));
     }
 
     private void thin() {

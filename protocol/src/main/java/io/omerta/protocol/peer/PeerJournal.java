@@ -1,9 +1,11 @@
 package io.omerta.protocol.peer;
 
+import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -37,6 +39,10 @@ record PeerJournal(
 
         Part(int tag) {
             this.tag = (byte) tag;
+        }
+
+        boolean wrote(byte[] entry) {
+            return entry.length > 0 && entry[0] == tag;
         }
 
         byte[] entry(byte[] content) {
@@ -77,9 +83,14 @@ record PeerJournal(
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
-                new ArrayList<>(),
+                LazyEntries.map(
+                        LazyEntries.filter(entries, Part.MONEY::wrote),
+                        entry -> Arrays.copyOfRange(entry, 1, entry.length)),
                 new ArrayList<>());
         for (byte[] entry : entries) {
+            if (Part.MONEY.wrote(entry)) {
+                continue; // they may be larger than the heap
+            }
             byte[] content = new byte[Math.max(0, entry.length - 1)];
             System.arraycopy(entry, Math.min(1, entry.length), content, 0, content.length);
             journal.of(entry.length == 0 ? 0 : entry[0]).add(content);
@@ -96,7 +107,7 @@ record PeerJournal(
             case 2 -> gossip;
             case 3 -> heads;
             case 4 -> beacons;
-            case 5 -> money;
+
             case 6 -> versions;
             default -> throw new IllegalArgumentException(
                     "the journal has an entry that is not of this version of the program");
@@ -109,9 +120,10 @@ record PeerJournal(
         versions.forEach(entry -> entries.add(Part.VERSION.entry(entry)));
         heads.forEach(entry -> entries.add(Part.HEADS.entry(entry)));
         beacons.forEach(entry -> entries.add(Part.BEACONS.entry(entry)));
-        money.forEach(entry -> entries.add(Part.MONEY.entry(entry)));
+        List<byte[]> upToMoney = LazyEntries.concat(entries, LazyEntries.map(money, Part.MONEY::entry));
+        entries.clear();
         gossip.forEach(entry -> entries.add(Part.GOSSIP.entry(entry)));
         sessions.forEach(entry -> entries.add(Part.SESSIONS.entry(entry)));
-        return entries;
+        return LazyEntries.concat(upToMoney, entries);
     }
 }

@@ -27,7 +27,7 @@ public final class RestoredJournal {
                         restored.gossip().checkpoint(),
                         SeenHead.withoutTheMiddle(parts.heads()),
                         KeptBeacons.latest(parts.beacons()),
-                        restored.money().map(MoneyNode::checkpoint).orElse(parts.money()),
+                        restored.money().map(MoneyNode::lazyCheckpoint).orElse(parts.money()),
                         parts.versions())
                 .joined();
     }

@@ -58,8 +58,8 @@ class JournalThinningTest {
 
     private static List<byte[]> thinned(PeerNode node, List<byte[]> journal, int cut) {
         JournalThinning thinning = new JournalThinning(node.setup(), 20_000);
-        journal.subList(0, cut).forEach(thinning::add);
-        List<byte[]> entries = new ArrayList<>(thinning.entries());
+
+        List<byte[]> entries = new ArrayList<>(thinning.thinned(journal.subList(0, cut), held -> {}));
         entries.addAll(journal.subList(cut, journal.size()));
         return entries;
     }

@@ -220,8 +220,8 @@ final class SessionsSchema {
             "engine",
             ChoiceSchema.of(Engine.class),
             "fast",
-            "How sessions are run; the trace is the same with each. fast: generated code, and messages as objects; one session in 128 (in a large run, 1,024) is"
-                    + " compared with the reference. reference: the interpreter, and every message is read from its bytes. compared: both, for every step and message.");
+            "How sessions are run; the trace is the same with each. fast: cached results, and messages as objects; one session in 128 (in a large run, 1,024) is"
+                    + " compared with the reference. reference: no caches, and every message is read from its bytes. compared: both, for every step and message.");
 
     private static final Key<SessionsSpec.Traced> TRACE = Key.withDefault(
             "trace",
