@@ -28,7 +28,7 @@ public record MeshStatus(
         List<PeerId> relays,
         RelayStatus relay,
         Sent sent) {
-    /** @param bytes UDP payload, without IP and UDP headers */
+    /** Datagrams and their payload, without IP and UDP headers. */
     public record Sent(long datagrams, long bytes) {}
 
     /**

@@ -2,6 +2,7 @@ package io.omerta.protocol.peer;
 
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.money.node.Audit;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
@@ -30,9 +31,12 @@ final class Checkups {
     private final boolean checksHealth;
     private final boolean audits;
     private final boolean asks;
+    private final boolean isQuiet;
     private long lastHour;
 
-    Checkups(NodeIdentity identity, List<TransactionSpec> transactions) {
+    /** @param isQuiet whether an audit that finds nothing leaves the chain as it is */
+    Checkups(NodeIdentity identity, List<TransactionSpec> transactions, boolean isQuiet) {
+        this.isQuiet = isQuiet;
         this.identity = identity;
         this.checksHealth = transactions.stream().anyMatch(ShippedTransactions.WITNESS_HEALTH::is);
         this.audits = transactions.stream().anyMatch(ShippedTransactions.EVIDENCE::is);
@@ -56,17 +60,23 @@ final class Checkups {
             due.add(begin(ShippedTransactions.WITNESS_HEALTH, "Owner", "check", hour, ValueList.of(witnesses)));
         }
         if (audits) {
-            money.nextAudit()
-                    .ifPresent(audit -> due.add(begin(
-                            ShippedTransactions.EVIDENCE,
-                            "Auditor",
-                            "audit",
-                            hour,
-                            audit.subject(),
-                            ValueList.of(audit.witnesses()),
-                            ValueList.of(audit.counterparties()))));
+            money.nextAudit().ifPresent(audit -> due.addAll(audit(audit, hour)));
         }
         return due;
+    }
+
+    private List<SessionCommand> audit(Audit audit, long hour) {
+        SessionCommand.Trigger start = begin(
+                ShippedTransactions.EVIDENCE,
+                "Auditor",
+                "audit",
+                hour,
+                audit.subject(),
+                ValueList.of(audit.witnesses()),
+                ValueList.of(audit.counterparties()));
+        return isQuiet
+                ? List.of(start, new SessionCommand.Trigger(start.session(), "routine", List.of()))
+                : List.of(start);
     }
 
     private List<SessionCommand> questions(long nowMillis, MoneyNode money) {
@@ -83,11 +93,11 @@ final class Checkups {
                         ValueList.of(question.witnesses()),
                         ValueList.of(question.locks()),
                         ValueList.of(question.accounts())))
-                .map(List::of)
+                .map(List::<SessionCommand>of)
                 .orElse(List.of());
     }
 
-    private SessionCommand begin(
+    private SessionCommand.Trigger begin(
             ShippedTransactions transaction, String role, String trigger, long hour, Value... arguments) {
         byte[] salt = identity.hasher()
                 .hash(SALT, ValueList.of(identity.secret(), new Text(transaction.id()), new Value.Int(hour)))

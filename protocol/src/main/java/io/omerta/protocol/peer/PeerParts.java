@@ -106,7 +106,8 @@ final class PeerParts {
         this.results = new ResultWatch(forms, rules, observer);
         this.beacons = new KeptBeacons(setup.beacons());
         this.makings = new BeaconSchedule(setup.transactions(), identity.hasher());
-        this.checkups = new Checkups(identity, setup.transactions());
+        this.checkups =
+                new Checkups(identity, setup.transactions(), limits.features().contains(Feature.QUIET_CHAINS));
         this.money = setup.money()
                 .map(ofVersion2 -> new MoneyPart(new MoneyNode(identity, ofVersion2, observer.ofMoney()), observer))
                 .orElse(null);

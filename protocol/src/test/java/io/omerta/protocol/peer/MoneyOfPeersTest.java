@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
@@ -65,6 +66,27 @@ class MoneyOfPeersTest {
                 .distinct()
                 .toList();
         assertEquals(List.of("04@2 CLEAN", "05@2 DONE"), ended);
+    }
+
+    @Test
+    void afterAnUpgradeCleanAuditsAppendNoBlockAndEarlierOnesKeepTheirs() {
+        PeerMesh mesh = mesh();
+        PeerNode node = mesh.nodes.get(WATCHED);
+        mesh.runSeconds(3_600);
+        Chain before = node.peer.chain();
+        assertEquals("AUDIT_RECORD", before.head().body().shape().name());
+
+        mesh.limits = mesh.limits.offering(Set.of(Feature.QUIET_CHAINS));
+        node.run();
+        mesh.runSeconds(3_600);
+        node.run();
+
+        assertEquals(
+                2,
+                node.last.keySet().stream()
+                        .filter(key -> key.role().equals("Auditor"))
+                        .count());
+        assertEquals(before.checkpoint(), node.peer.chain().checkpoint());
     }
 
     @Test

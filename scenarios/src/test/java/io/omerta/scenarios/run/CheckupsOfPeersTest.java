@@ -37,7 +37,7 @@ class CheckupsOfPeersTest {
 
         assertTrue(
                 taken(coverage, "05@2 Owner", "ASKING -> COUNTING auto") > 0, "all witnesses have answered somebody");
-        assertTrue(taken(coverage, "04@2 Auditor", "JUDGING -> CLEAN auto else") > 0, "an audit has found nothing");
+        assertTrue(taken(coverage, "04@2 Auditor", "JUDGING -> CLEAN auto") > 0, "an audit has found nothing");
         assertEquals(0, taken(coverage, "04@2 Auditor", "JUDGING -> LIAR auto"));
         assertTrue(
                 taken(coverage, "03@2 Requester", "COLLECTING -> COLLECTING on STATE_WORD") > 0, "who slept was told");
