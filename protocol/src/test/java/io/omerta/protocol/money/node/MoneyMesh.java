@@ -8,6 +8,7 @@ import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;
@@ -38,6 +39,7 @@ final class MoneyMesh {
     final StatementReader reader;
     MoneyTerms terms;
     CarriedBalances carried = CarriedBalances.NONE;
+    StatementStorage storage;
     long verifications;
     long messages;
     long bytes;
@@ -53,6 +55,7 @@ final class MoneyMesh {
     /** Of a small network; 0 in a large one. */
     private final int founders;
 
+    private final List<TreeSet<Integer>> overlay;
     private long orders;
     private boolean isLive;
 
@@ -104,14 +107,15 @@ final class MoneyMesh {
                                     2_000_000,
                                     MoneyChoices.DEFAULT)
                             : new MoneySetup(
-                                    terms,
-                                    introduced,
-                                    MoneySetup.COMPANIONS,
-                                    2_000_000,
-                                    founders > 0,
-                                    FOUNDED_MILLIS,
-                                    carried,
-                                    0),
+                                            terms,
+                                            introduced,
+                                            MoneySetup.COMPANIONS,
+                                            2_000_000,
+                                            founders > 0,
+                                            FOUNDED_MILLIS,
+                                            carried,
+                                            0)
+                                    .withStorage(storage),
                     new MoneyObserver() {
                         @Override
                         public void refused(StatementRefusal reason) {
@@ -176,6 +180,7 @@ final class MoneyMesh {
                 after(MoneyNode.NEWS_MILLIS, () -> {
                     isAnnouncing = false;
                     money.announce(nowMillis);
+                    announceSoon();
                 });
             }
         }
@@ -215,16 +220,20 @@ final class MoneyMesh {
 
         @Override
         public void send(PeerId to, Parcel parcel) {
-            byte[] payload = parcel.bytes();
+
             messages++;
-            bytes += payload.length;
+            bytes += parcel.length();
             if (!isAsleep && places.containsKey(to) && nodes.get(places.get(to)).side == side) {
                 Node other = nodes.get(places.get(to));
-                after(random.nextLong(20, 60), () -> other.receive(identity.peerId(), payload));
+                after(random.nextLong(20, 60), () -> other.receive(identity.peerId(), parcel));
             }
         }
 
         void receive(PeerId from, byte[] payload) {
+            receive(from, new Parcel.Bytes(payload));
+        }
+
+        void receive(PeerId from, Parcel payload) {
             if (!isAsleep) {
                 money.receive(from, payload, nowMillis);
                 announceSoon();
@@ -268,7 +277,18 @@ final class MoneyMesh {
         return this;
     }
 
+    /** Nodes with the given neighbours, whom they trust, and a shared table of statements. */
+    static MoneyMesh ofOverlay(long seed, List<TreeSet<Integer>> overlay) {
+        return new MoneyMesh(seed, overlay.size(), 0, overlay, StatementStorage.shared());
+    }
+
     private MoneyMesh(long seed, int size, int founders) {
+        this(seed, size, founders, List.of(), StatementStorage.HEAP);
+    }
+
+    private MoneyMesh(long seed, int size, int founders, List<TreeSet<Integer>> overlay, StatementStorage storage) {
+        this.overlay = overlay;
+        this.storage = storage;
         this.founders = founders;
         this.random = new SplittableRandom(seed);
         this.identities = new SimulatedIdentities(seed);
@@ -293,6 +313,9 @@ final class MoneyMesh {
     }
 
     private List<Integer> neighbours(int place) {
+        if (!overlay.isEmpty()) {
+            return List.copyOf(overlay.get(place));
+        }
         TreeSet<Integer> neighbours = new TreeSet<>();
         for (int step = 1; step <= NEIGHBOURS; step++) {
             neighbours.add((place + step * step) % nodes.size());
@@ -318,7 +341,11 @@ final class MoneyMesh {
     }
 
     void runMinutes(long minutes) {
-        long until = nowMillis + 60_000 * minutes;
+        runSeconds(60 * minutes);
+    }
+
+    void runSeconds(long seconds) {
+        long until = nowMillis + 1_000 * seconds;
         for (Event next = events.peek(); next != null && next.atMillis <= until; next = events.peek()) {
             events.remove();
             nowMillis = next.atMillis;
