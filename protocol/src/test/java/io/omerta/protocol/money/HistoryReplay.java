@@ -69,7 +69,8 @@ final class HistoryReplay {
         MoneyTerms terms =
                 new MoneyTerms(grants, number(line, "stamp"), number(line, "fee"), MoneyTerms.DAY, MoneyRule.ALL);
         if (line.containsKey("mends")) {
-            EnumSet<MoneyRule> rules = EnumSet.of(MoneyRule.FOUR_WITNESSES, MoneyRule.ALLOWANCE);
+            // The reference can switch off only these.
+            EnumSet<MoneyRule> rules = EnumSet.complementOf(EnumSet.range(MoneyRule.HOUR, MoneyRule.BACKED));
             list(line, "mends").forEach(rule -> rules.add(MoneyRule.valueOf(rule.toUpperCase(Locale.ROOT))));
             terms = terms.with(rules);
         }
