@@ -76,13 +76,43 @@ public final class ChangedTransactions {
         }
         Span place = places.get(0);
         String before = place.source().text();
+        return replaced(
+                transaction,
+                place.source(),
+                before.substring(0, place.start()) + other + before.substring(place.end()));
+    }
+
+    /**
+     * These transactions with another text for a whole file.
+     *
+     * @param fileName without folders, of the transaction's own file or one that it imports; any other name means its own
+     */
+    public ChangedTransactions withFile(ShippedTransactions transaction, String fileName, String text) {
+        Map<String, Source> files = new LinkedHashMap<>();
+        collect(current(transaction.source()), files);
+        return replaced(
+                transaction,
+                files.values().stream()
+                        .filter(file -> file.name().endsWith("/" + fileName))
+                        .findFirst()
+                        .orElseGet(transaction::source),
+                text);
+    }
+
+    private ChangedTransactions replaced(ShippedTransactions transaction, Source file, String text) {
         Map<String, ChangedFile> next = new TreeMap<>(changed);
-        next.put(
-                place.source().name(),
-                new ChangedFile(
-                        before.substring(0, place.start()) + other + before.substring(place.end()),
-                        TransactionId.version(transaction.id())));
+        next.put(file.name(), new ChangedFile(text, TransactionId.version(transaction.id())));
         return new ChangedTransactions(next);
+    }
+
+    /** Whether a transaction's file, or one that it imports, is changed. */
+    public boolean touch(ShippedTransactions transaction) {
+        List<String> names = filesOfVersion(TransactionId.version(transaction.id()));
+        Map<String, Source> files = new LinkedHashMap<>();
+        if (!names.isEmpty()) {
+            collect(current(transaction.source()), files);
+        }
+        return names.stream().anyMatch(files::containsKey);
     }
 
     /** A transaction as it is now, which may have errors. */

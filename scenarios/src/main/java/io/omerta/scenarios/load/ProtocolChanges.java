@@ -8,8 +8,10 @@ import io.omerta.protocol.language.source.Severity;
 import io.omerta.protocol.language.tree.TransactionId;
 import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
+import io.omerta.sim.schema.NamedFiles;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.Reading;
 import io.omerta.sim.schema.SchemaNode;
@@ -20,11 +22,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Declares other texts in the files of the shipped transactions, such as to do without one of their defences. */
 final class ProtocolChanges {
-    private record Change(ShippedTransactions transaction, String text, String other) {}
+    /** With {@code isFile}, the text is the name of a file that is replaced as a whole. */
+    private record Change(ShippedTransactions transaction, String text, String other, boolean isFile) {}
 
     /**
      * The transactions that nodes take part in.
@@ -47,6 +51,7 @@ final class ProtocolChanges {
             ShippedTransactions.WITNESS_HEALTH);
 
     private static final int LONGEST_TEXT = 10_000;
+    private static final int LONGEST_FILE = 1 << 20;
 
     private static final Map<List<Change>, Changed> CHECKED = Collections.synchronizedMap(new RecentlyUsed<>(8));
 
@@ -58,25 +63,66 @@ final class ProtocolChanges {
                             .findFirst()
                             .orElseThrow()),
             "The transaction whose file or imports contain the text, such as \"00@2\" in protocol v2.");
-    private static final Key<String> REPLACE = Key.required(
+    private static final Key<String> REPLACE = Key.optional(
             "replace",
             text("a text of the protocol file", "message.amount > 0"),
+            "required without \"file\"",
             "A text that occurs exactly once; spaces and line ends do not matter. In a file that several transactions"
                     + " import it changes for all of them.");
-    private static final Key<String> WITH =
-            Key.required("with", text("the text in its place", "\"\""), "What takes its place; \"\" to leave it out.");
+    private static final Key<String> WITH = Key.optional(
+            "with",
+            text("the text in its place", "\"\""),
+            "required without \"file\"",
+            "What takes its place; \"\" to leave it out.");
+
+    private static final Key<String> FILE = Key.optional(
+            "file",
+            TextSchema.free("the path of a protocol file", "01_attestation.omt"),
+            "none",
+            "A changed copy of the transaction's file, or of an import with the same file name.");
 
     static final SchemaNode<Changed> SCHEMA = new ListSchema<>(
                     "changes",
-                    ObjectSchema.of(
-                            "a change",
-                            List.of(TRANSACTION, REPLACE, WITH),
-                            fields -> new Change(fields.get(TRANSACTION), fields.get(REPLACE), fields.get(WITH))),
+                    ObjectSchema.of("a change", List.of(TRANSACTION, REPLACE, WITH, FILE), ProtocolChanges::change)
+                            .withAlternatives(List.of(
+                                    new ObjectSchema.Alternative(List.of(REPLACE, WITH), List.of()),
+                                    new ObjectSchema.Alternative(List.of(FILE), List.of()))),
                     0,
                     100)
             .refine(ProtocolChanges::changed);
 
     private ProtocolChanges() {}
+
+    private static Change change(Fields fields) {
+        String path = fields.find(FILE);
+        if (path == null) {
+            return new Change(fields.get(TRANSACTION), fields.get(REPLACE), fields.get(WITH), false);
+        }
+        String text = fields.reading()
+                .files()
+                .read(
+                        path,
+                        new NamedFiles.Wanted("protocol", "protocol file", LONGEST_FILE, ""),
+                        fields.span(FILE),
+                        fields.reading());
+        return new Change(
+                fields.get(TRANSACTION),
+                path.substring(path.lastIndexOf('/') + 1),
+                Objects.requireNonNullElse(text, ""),
+                true);
+    }
+
+    /** The meaning of changes that are known to compile. Only the transactions that they touch are read again. */
+    static Changed checked(ChangedTransactions changes) {
+        return new Changed(
+                changes,
+                TRANSACTIONS.stream()
+                        .map(transaction -> changes.touch(transaction)
+                                ? Objects.requireNonNull(
+                                        changes.check(transaction).model(), transaction.id())
+                                : ShippedModels.of(transaction))
+                        .toList());
+    }
 
     private static SchemaNode<String> text(String noun, String example) {
         return TextSchema.free(noun, example).refine((text, node, reading) -> {
@@ -99,7 +145,9 @@ final class ProtocolChanges {
         for (int i = 0; i < changes.size(); i++) {
             Change change = changes.get(i);
             try {
-                changed = changed.with(change.transaction(), change.text(), change.other());
+                changed = change.isFile()
+                        ? changed.withFile(change.transaction(), change.text(), change.other())
+                        : changed.with(change.transaction(), change.text(), change.other());
             } catch (IllegalArgumentException elsewhere) {
                 reading.problem(span(node, i, REPLACE), String.valueOf(elsewhere.getMessage()), "");
             }

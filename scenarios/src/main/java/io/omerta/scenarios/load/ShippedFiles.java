@@ -34,6 +34,11 @@ public final class ShippedFiles {
 
     /** What they are. */
     static List<NamedFile<?>> kinds() {
-        return List.of(PresetLoader.PRESETS, MachineCatalogue.FILE, HostRecord.FILE, TaskValueTable.FILE);
+        return List.of(
+                PresetLoader.PRESETS,
+                MachineCatalogue.FILE,
+                HostRecord.FILE,
+                TaskValueTable.FILE,
+                ChallengeSchema.FILE);
     }
 }

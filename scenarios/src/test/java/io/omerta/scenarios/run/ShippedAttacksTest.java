@@ -37,7 +37,7 @@ class ShippedAttacksTest {
     void everyAttackOfTheCatalogueIsThere() {
         List<String> numbers = ATTACKS.stream()
                 .map(entry -> entry.attack().id().replaceFirst("-.*", ""))
-                .filter(id -> !id.startsWith("E"))
+                .filter(id -> !id.startsWith("E") && !id.startsWith("P"))
                 .distinct()
                 .toList();
 

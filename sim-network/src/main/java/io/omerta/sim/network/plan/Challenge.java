@@ -46,6 +46,14 @@ public record Challenge(
             meters = List.copyOf(meters);
         }
 
+        /** The end of the offline period that a node is in; the time itself if it is in none. */
+        public long returnSeconds(int node, long seconds) {
+            return offline.stream()
+                    .filter(period -> period.node() == node && period.fromSeconds() <= seconds)
+                    .mapToLong(Offline::untilSeconds)
+                    .reduce(seconds, Math::max);
+        }
+
         /** Whether a node is online for all of a period. */
         public boolean isOnline(int node, long fromSeconds, long untilSeconds) {
             for (Offline period : offline) {
@@ -62,10 +70,10 @@ public record Challenge(
     /** A period in which an honest node is suspended. */
     public record Offline(int node, long fromSeconds, long untilSeconds) {}
 
-    /** @param trustMicros what each honest node has traded with it before the run */
+    /** An identity of the attacker. Each honest node has traded {@code trustMicros} with it before the run. */
     public record Account(String name, long moneyMicros, long trustMicros) {}
 
-    /** @param horizonSeconds the latest time of a move */
+    /** What the attacker has and may do. No move is later than the horizon. */
     public record Means(
             List<Account> accounts,
             List<MoveKind> moves,

@@ -2,7 +2,6 @@ package io.omerta.sim.network.plan;
 
 import static io.omerta.protocol.money.MoneyTerms.HOUR;
 
-import io.omerta.sim.network.plan.Field.Type;
 import io.omerta.sim.schema.ChoiceSchema;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,39 +10,45 @@ import java.util.stream.Stream;
 public enum MoveKind {
     IDENTITY(
             "Create a Sybil identity. It has no money and nobody trusts it.",
-            Field.of("name", Type.NEW_IDENTITY, "its name")),
+            Field.of("name", Field.Type.NEW_IDENTITY, "its name")),
     LOCK(
             "Sign a lock in favour of one of the attacker's identities. Two locks of an account that follow the same lock conflict.",
             lock(
-                    Field.of("to", Type.OWN, "the identity that can claim the money"),
+                    Field.of("to", Field.Type.OWN, "the identity that can claim the money"),
                     told(),
                     Field.of(
                                     "countersigned",
-                                    Type.FLAG,
+                                    Field.Type.FLAG,
                                     "false leaves the witnesses' signatures to a later countersign move")
                             .orElse(true))),
     RENT(
             "Sign a lock in favour of an honest provider, send it only to that provider, and use its VM. Receipts are signed until a withhold move.",
             lock(
-                    Field.of("to", Type.HONEST, "the provider"),
-                    Field.of("rate", Type.AMOUNT, "the hourly price written into the lock; by default the offered one")
+                    Field.of("to", Field.Type.HONEST, "the provider"),
+                    Field.of(
+                                    "rate",
+                                    Field.Type.AMOUNT,
+                                    "the hourly price written into the lock; by default the offered one")
                             .orElse(null))),
     COUNTERSIGN(
             "Ask witnesses to sign a lock, and send it with all signatures so far.",
-            Field.of("lock", Type.LOCK, "the lock"),
+            Field.of("lock", Field.Type.LOCK, "the lock"),
             asked(),
             told()),
     CLAIM(
             "Publish a receipt or a closing. Once confirmed, it pays the lock's provider.",
-            Field.of("lock", Type.LOCK, "the lock"),
-            Field.of("total", Type.AMOUNT, "what is claimed; by default the whole lock")
+            Field.of("lock", Field.Type.LOCK, "the lock"),
+            Field.of("total", Field.Type.AMOUNT, "what is claimed; by default the whole lock")
                     .orElse(null),
-            Field.of("last", Type.FLAG, "true for a closing, which frees the remainder and needs the provider's key")
+            Field.of(
+                            "last",
+                            Field.Type.FLAG,
+                            "true for a closing, which frees the remainder and needs the provider's key")
                     .orElse(false),
             told()),
     WITHHOLD(
             "Stop signing valid receipts for a rented VM, and keep using it.",
-            Field.of("lock", Type.LOCK, "the lock of a rent move"),
+            Field.of("lock", Field.Type.LOCK, "the lock of a rent move"),
             Field.choice(
                             "instead",
                             "what is sent: nothing, receipts for the account's previous lock, or receipts with a wrong signature",
@@ -65,11 +70,11 @@ public enum MoveKind {
                     "silent")),
     SERVE(
             "Offer a VM to an honest consumer, and run it or pretend to.",
-            Field.of("by", Type.OWN, "the provider"),
-            Field.of("to", Type.HONEST, "the consumer"),
+            Field.of("by", Field.Type.OWN, "the provider"),
+            Field.of("to", Field.Type.HONEST, "the consumer"),
             Field.duration("for", 10, 2 * HOUR, "when the provider ends the session")
                     .orElse(600L),
-            Field.of("rate", Type.AMOUNT, "the hourly price; by default the usual one")
+            Field.of("rate", Field.Type.AMOUNT, "the hourly price; by default the usual one")
                     .orElse(null),
             Field.duration("ahead", 0, HOUR, "the time that is to be paid in advance")
                     .orElse(0L),
@@ -95,23 +100,23 @@ public enum MoveKind {
 
     MoveKind(String meaning, Field... fields) {
         this.meaning = meaning;
-        Field at = Field.of(Move.AT, Type.TIME, "when the move is made; not before the previous move");
+        Field at = Field.of(Move.AT, Field.Type.TIME, "when the move is made; not before the previous move");
         this.fields = Stream.concat(Stream.of(at), Stream.of(fields)).toList();
     }
 
     private static Field[] lock(Field provider, Field... more) {
         return Stream.concat(
                         Stream.of(
-                                Field.of("name", Type.NEW_LOCK, "the lock's name"),
-                                Field.of("by", Type.OWN, "the account that pays"),
+                                Field.of("name", Field.Type.NEW_LOCK, "the lock's name"),
+                                Field.of("by", Field.Type.OWN, "the account that pays"),
                                 provider,
                                 Field.of(
                                         "amount",
-                                        Type.AMOUNT,
+                                        Field.Type.AMOUNT,
                                         "what is locked; a deposit of 0.01 cr and fees come on top"),
                                 Field.of(
                                                 "after",
-                                                Type.LOCK,
+                                                Field.Type.LOCK,
                                                 "the account's previous lock; by default this is its first")
                                         .orElse(null),
                                 Field.duration(
@@ -126,9 +131,12 @@ public enum MoveKind {
                                                 4 * HOUR,
                                                 "postdates the lock, or backdates it if negative")
                                         .orElse(0L),
-                                Field.of("grace", Type.FLAG, "whether the network's grace period extends the deadline")
+                                Field.of(
+                                                "grace",
+                                                Field.Type.FLAG,
+                                                "whether the network's grace period extends the deadline")
                                         .orElse(false),
-                                Field.of("witnesses", Type.WITNESSES, "who must sign the account's next lock")
+                                Field.of("witnesses", Field.Type.WITNESSES, "who must sign the account's next lock")
                                         .orElse(List.of()),
                                 Field.duration(
                                                 "alone_after",
@@ -142,14 +150,14 @@ public enum MoveKind {
     }
 
     private static Field told() {
-        return Field.of("told", Type.HONEST_SET, "who receives it at once and gossips it; by default all")
+        return Field.of("told", Field.Type.HONEST_SET, "who receives it at once and gossips it; by default all")
                 .orElse(null);
     }
 
     private static Field asked() {
         return Field.of(
                         "asked",
-                        Type.HONEST_SET,
+                        Field.Type.HONEST_SET,
                         "the honest witnesses that are asked to sign; by default all. The attacker's own always sign")
                 .orElse(null);
     }
@@ -168,7 +176,7 @@ public enum MoveKind {
         return fields;
     }
 
-    /** @throws IllegalArgumentException if it has no such argument */
+    /** The argument of that name, which must exist. */
     public Field field(String name) {
         return fields.stream()
                 .filter(field -> field.name().equals(name))

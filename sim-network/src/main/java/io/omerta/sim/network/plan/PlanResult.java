@@ -30,7 +30,7 @@ public record PlanResult(List<MoveOutcome> moves, @Nullable Loss loss, SortedSet
     /** The status of a move, and the reason in words. */
     public record MoveOutcome(Status status, String reason) {}
 
-    /** @param text who lost what, in words */
+    /** A loss and its bound. The text says who lost what. */
     public record Loss(long micros, long boundMicros, String text) {
         /** Above 0 if the guarantee is broken. */
         public long scoreMicros() {
@@ -43,7 +43,7 @@ public record PlanResult(List<MoveOutcome> moves, @Nullable Loss loss, SortedSet
         features = Collections.unmodifiableSortedSet(new TreeSet<>(features));
     }
 
-    /** @param refusals see {@link Challenge#refusals} */
+    /** Of a plan with {@link Challenge#refusals}. */
     public static PlanResult refused(List<String> refusals) {
         return new PlanResult(
                 refusals.stream()

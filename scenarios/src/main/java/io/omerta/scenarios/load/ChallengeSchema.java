@@ -1,0 +1,252 @@
+package io.omerta.scenarios.load;
+
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Flaw;
+import io.omerta.sim.network.plan.MoveKind;
+import io.omerta.sim.network.plan.Plan;
+import io.omerta.sim.schema.BooleanSchema;
+import io.omerta.sim.schema.ChoiceSchema;
+import io.omerta.sim.schema.Dimension;
+import io.omerta.sim.schema.Fields;
+import io.omerta.sim.schema.IntegerSchema;
+import io.omerta.sim.schema.Key;
+import io.omerta.sim.schema.ListSchema;
+import io.omerta.sim.schema.NamedFile;
+import io.omerta.sim.schema.ObjectSchema;
+import io.omerta.sim.schema.QuantitySchema;
+import io.omerta.sim.schema.SchemaNode;
+import io.omerta.sim.schema.TextSchema;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Declares challenge files. */
+final class ChallengeSchema {
+    private static final int NODES_MAX = 20;
+    private static final SchemaNode<Long> MONEY = QuantitySchema.moneyAtMost(1_000_000_000_000L);
+
+    /** With the longest lock after that, the audit still comes before ledgers forget the first one. */
+    private static final SchemaNode<Long> TIME = seconds(0, 12L * MoneyTerms.HOUR);
+
+    private static final SchemaNode<String> MEMBER =
+            new TextSchema("a name", "[A-Za-z][A-Za-z0-9_-]{0,31}", "thief", null);
+
+    static final SchemaNode<List<Flaw>> FLAW_LIST =
+            new ListSchema<>("defences", ChoiceSchema.of(Flaw.class), 0, Flaw.values().length);
+
+    private static final Key<Long> NODE =
+            Key.required("node", new IntegerSchema(0, NODES_MAX - 1), "Number of the honest node.");
+    private static final Key<Long> FROM = Key.required("from", TIME, "When it is suspended.");
+    private static final Key<Long> UNTIL = Key.required("until", TIME, "When it resumes.");
+
+    private static final Key<Long> NODES =
+            Key.withDefault("nodes", new IntegerSchema(2, NODES_MAX), "3", "Number of honest nodes, from node_0 on.");
+    private static final Key<Long> BALANCE = Key.withDefault("balance", MONEY, "200 cr", "Money of each honest node.");
+    private static final Key<Long> RATE = Key.withDefault(
+            "hourly_rate",
+            new QuantitySchema(Dimension.MONEY, 10_000, 1_000_000_000_000L, false),
+            "6 cr",
+            "Price of a VM per hour.");
+    private static final Key<Long> TRUST =
+            Key.withDefault("trust", MONEY, "20 cr", "Trust limit of each honest node for each other.");
+    private static final Key<Long> ALLOWANCE = Key.optional(
+            "allowance",
+            MONEY,
+            "an hour's price",
+            "What a provider risks on strangers. With 0 cr it waits until it can rely on a lock.");
+    private static final Key<Long> GRACE = Key.withDefault(
+            "grace_days", new IntegerSchema(0, MoneyTerms.GRACE_DAYS_MAX), "14", "Grace period of the network.");
+    private static final Key<List<Challenge.Offline>> OFFLINE = Key.withDefault(
+            "offline",
+            new ListSchema<>(
+                    "periods",
+                    ObjectSchema.of(
+                            "a period",
+                            List.of(NODE, FROM, UNTIL),
+                            fields -> new Challenge.Offline(
+                                    fields.get(NODE).intValue(), fields.get(FROM), fields.get(UNTIL))),
+                    0,
+                    NODES_MAX),
+            "[]",
+            "When honest nodes are offline.");
+    private static final Key<Boolean> WITNESSES = Key.withDefault(
+            "witnesses",
+            new BooleanSchema(),
+            "false",
+            "Whether honest consumers appoint five trusted members as witnesses.");
+    private static final Key<List<String>> METERS = Key.withDefault(
+            "meters",
+            new ListSchema<>("members", MEMBER, 0, MoneyLock.CABAL),
+            "[]",
+            "Five members that sign for honest consumers, up to an hour's price.");
+
+    private static final Key<String> ACCOUNT = Key.required("name", MEMBER, "Name of the identity.");
+    private static final Key<Long> OWNS = Key.withDefault("money", MONEY, "0 cr", "Its money.");
+    private static final Key<Long> TRADED =
+            Key.withDefault("trust", MONEY, "0 cr", "What each honest node has traded with it before.");
+    private static final Key<List<Challenge.Account>> ACCOUNTS = Key.required(
+            "accounts",
+            new ListSchema<>(
+                    "identities",
+                    ObjectSchema.of(
+                            "an identity",
+                            List.of(ACCOUNT, OWNS, TRADED),
+                            fields -> new Challenge.Account(fields.get(ACCOUNT), fields.get(OWNS), fields.get(TRADED))),
+                    1,
+                    100),
+            "The identities that the attacker starts with.");
+    private static final Key<List<MoveKind>> MOVES = Key.required(
+            "moves",
+            new ListSchema<>("moves", ChoiceSchema.of(MoveKind.class), 1, MoveKind.values().length),
+            "The types of move that it may make.");
+    private static final Key<Long> MOVES_MAX =
+            Key.withDefault("max_moves", new IntegerSchema(1, Plan.MOVES_MAX), "12", "Longest plan.");
+    private static final Key<Long> IDENTITIES_MAX =
+            Key.withDefault("max_identities", new IntegerSchema(0, 100), "4", "Identities that it may create.");
+    private static final Key<Long> HORIZON = Key.withDefault(
+            "horizon",
+            seconds(MoneyTerms.HOUR, 12L * MoneyTerms.HOUR),
+            "6 h",
+            "Latest time of a move, and longest duration in one.");
+    private static final Key<Long> AMOUNT_MAX =
+            Key.withDefault("max_amount", MONEY, "60 cr", "Largest amount or price in a move.");
+
+    private static final Key<Long> FIXED =
+            Key.withDefault("loss", MONEY, "0 cr", "What an honest node may lose in any case.");
+    private static final Key<Long> PER_SESSION =
+            Key.withDefault("per_session", MONEY, "0 cr", "Added for each of its sessions with the attacker.");
+    private static final Key<Long> SERVED = Key.withDefault(
+            "percent_of_served", new IntegerSchema(0, 100), "0", "Added share of what the attacker has served it.");
+    private static final Key<Boolean> TRADES =
+            Key.withDefault("trades", new BooleanSchema(), "false", "Whether its trades with the attacker are added.");
+    private static final Key<Long> IF_TRADED =
+            Key.withDefault("if_traded", MONEY, "0 cr", "Added once it has traded with the attacker.");
+    private static final Key<Boolean> CONFIRMED_BY = Key.withDefault(
+            "confirmed_by",
+            ChoiceSchema.of("half", false, "all", true),
+            "half",
+            "How many other honest nodes must confirm a payment, or it is lost.");
+
+    private static final Key<Long> VERSION =
+            Key.withDefault("challenge_version", new IntegerSchema(1, 1), "1", "Version of this format.");
+    private static final Key<String> NAME = Key.required(
+            "name",
+            new TextSchema(
+                    "a name of lower-case letters, digits and '-'", ScenarioSchema.NAME_PATTERN, "double-spend", null),
+            "Identifier of the challenge.");
+    private static final Key<String> TITLE =
+            Key.required("title", TextSchema.free("text", "Spend money twice"), "The attacker's goal in one line.");
+    private static final Key<Challenge.World> WORLD = Key.withDefault(
+            "world",
+            ObjectSchema.of(
+                    "a world",
+                    List.of(NODES, BALANCE, RATE, TRUST, ALLOWANCE, GRACE, OFFLINE, WITNESSES, METERS),
+                    ChallengeSchema::world),
+            "{}",
+            "The honest nodes.");
+    private static final Key<Challenge.Means> MEANS = Key.required(
+            "means",
+            ObjectSchema.of(
+                    "means",
+                    List.of(ACCOUNTS, MOVES, MOVES_MAX, IDENTITIES_MAX, HORIZON, AMOUNT_MAX),
+                    fields -> new Challenge.Means(
+                            fields.get(ACCOUNTS),
+                            fields.get(MOVES),
+                            fields.get(MOVES_MAX).intValue(),
+                            fields.get(IDENTITIES_MAX).intValue(),
+                            fields.get(HORIZON),
+                            fields.get(AMOUNT_MAX))),
+            "What the attacker has and may do.");
+    private static final Key<Challenge.Bound> BOUND = Key.required(
+            "bound",
+            ObjectSchema.of(
+                    "a bound",
+                    List.of(FIXED, PER_SESSION, SERVED, TRADES, IF_TRADED, CONFIRMED_BY),
+                    fields -> new Challenge.Bound(
+                            fields.get(FIXED),
+                            fields.get(PER_SESSION),
+                            fields.get(SERVED),
+                            fields.get(TRADES),
+                            fields.get(IF_TRADED),
+                            fields.get(CONFIRMED_BY))),
+            "The guaranteed limit on one honest node's loss.");
+    private static final Key<List<Flaw>> FLAWS =
+            Key.withDefault("flaws", FLAW_LIST, "[]", "The defences that the benchmark removes here, one at a time.");
+
+    static final ObjectSchema<Challenge> ROOT = ObjectSchema.of(
+            "a challenge", List.of(VERSION, NAME, TITLE, WORLD, MEANS, BOUND, FLAWS), ChallengeSchema::challenge);
+
+    static final NamedFile<Challenge> FILE = new NamedFile<>(
+            "challenge",
+            "challenges",
+            List.of(
+                    "bad-provider",
+                    "double-spend",
+                    "meters",
+                    "offline-node",
+                    "slow-gossip",
+                    "strangers",
+                    "unpaid-vm",
+                    "witnesses"),
+            ROOT);
+
+    private ChallengeSchema() {}
+
+    private static SchemaNode<Long> seconds(long min, long max) {
+        return new QuantitySchema(
+                        Dimension.DURATION, TimeUnit.SECONDS.toNanos(min), TimeUnit.SECONDS.toNanos(max), false)
+                .map(TimeUnit.NANOSECONDS::toSeconds);
+    }
+
+    private static Challenge.World world(Fields fields) {
+        int nodes = fields.get(NODES).intValue();
+        if (fields.get(OFFLINE).stream()
+                .anyMatch(period -> period.node() >= nodes
+                        || period.fromSeconds() < 1
+                        || period.untilSeconds() <= period.fromSeconds())) {
+            fields.problem(
+                    OFFLINE,
+                    "an offline period needs a node from 0 to " + (nodes - 1) + ", and 0 s < from < until",
+                    "");
+        }
+        return new Challenge.World(
+                nodes,
+                fields.get(BALANCE),
+                fields.get(RATE),
+                fields.get(TRUST),
+                Objects.requireNonNullElse(fields.find(ALLOWANCE), fields.get(RATE)),
+                fields.get(GRACE) * MoneyTerms.DAY,
+                fields.get(OFFLINE),
+                fields.get(WITNESSES),
+                fields.get(METERS),
+                PresetLoader.load("omerta"));
+    }
+
+    private static Challenge challenge(Fields fields) {
+        Challenge challenge = new Challenge(
+                fields.get(NAME),
+                fields.get(TITLE),
+                fields.get(WORLD),
+                fields.get(MEANS),
+                fields.get(BOUND),
+                fields.get(FLAWS),
+                List.of(),
+                FlawedProtocol.SHIPPED);
+        Set<String> members = new LinkedHashSet<>(challenge.honest());
+        for (String account : challenge.accounts()) {
+            if (!members.add(account)) {
+                fields.problem(MEANS, "the name \"" + account + "\" is taken", "give each account a name of its own");
+            }
+        }
+        List<String> meters = challenge.world().meters();
+        if (!meters.isEmpty()
+                && meters.stream().filter(members::contains).distinct().count() != MoneyLock.CABAL) {
+            fields.problem(WORLD, "meters must be five different members", "allowed: " + String.join(", ", members));
+        }
+        return challenge;
+    }
+}

@@ -1,0 +1,57 @@
+package io.omerta.scenarios.load;
+
+import io.omerta.protocol.crypto.RecentlyUsed;
+import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.transaction.ChangedTransactions;
+import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Flaw;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The transactions of protocol v2 with a scenario's changes and with planted flaws. */
+record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
+    static final FlawedProtocol SHIPPED = new FlawedProtocol(ChangedTransactions.NONE);
+
+    private record Version(ChangedTransactions base, List<Flaw.Patch> patches) {}
+
+    private static final Map<Version, List<TransactionSpec>> COMPILED =
+            Collections.synchronizedMap(new RecentlyUsed<>(16));
+
+    @Override
+    public List<TransactionSpec> with(List<Flaw> planted) {
+        Version version = new Version(
+                base,
+                planted.stream()
+                        .distinct()
+                        .flatMap(flaw -> flaw.patch().stream())
+                        .toList());
+        return COMPILED.computeIfAbsent(version, FlawedProtocol::compile);
+    }
+
+    private static List<TransactionSpec> compile(Version version) {
+        ChangedTransactions changed;
+        try {
+            changed = patched(version.base(), version.patches());
+        } catch (IllegalArgumentException rewritten) {
+            // The scenario has changed the very text of the defence. Its control is then that of the built-in protocol.
+            changed = patched(ChangedTransactions.NONE, version.patches());
+        }
+        return ProtocolParameters.compile(
+                        2,
+                        ProtocolChanges.checked(changed),
+                        new TreeMap<>(),
+                        ShippedTransactions.ofVersion(2).size())
+                .known();
+    }
+
+    private static ChangedTransactions patched(ChangedTransactions base, List<Flaw.Patch> patches) {
+        ChangedTransactions changed = base;
+        for (Flaw.Patch patch : patches) {
+            changed = changed.with(patch.transaction(), patch.text(), patch.other());
+        }
+        return changed;
+    }
+}

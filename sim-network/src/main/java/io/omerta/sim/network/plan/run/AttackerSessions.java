@@ -1,0 +1,283 @@
+package io.omerta.sim.network.plan.run;
+
+import static io.omerta.protocol.transaction.ShippedTransactions.METERING;
+import static io.omerta.protocol.transaction.ShippedTransactions.MONEY_LOCK;
+import static io.omerta.protocol.transaction.ShippedTransactions.WORDS;
+
+import io.omerta.protocol.crypto.HashDomain;
+import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.envelope.Envelope;
+import io.omerta.protocol.envelope.Sealing;
+import io.omerta.protocol.language.model.MessageModel;
+import io.omerta.protocol.machine.MachineEffect;
+import io.omerta.protocol.machine.SignedBody;
+import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.peer.Frame;
+import io.omerta.protocol.session.SessionId;
+import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.CanonicalDecoder;
+import io.omerta.protocol.wire.Decoded;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Signature;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.StructShape;
+import io.omerta.protocol.wire.Text;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The attacker's side of sessions with full nodes. It runs no state machine: it writes and signs each message itself. */
+final class AttackerSessions {
+    /** The domain of {@code SIGN} in protocol files. */
+    private static final HashDomain STATEMENT = HashDomain.of("omerta.statement");
+
+    private static final ByteString TUNNEL_KEY = ByteString.of(new byte[Hash.BYTES]);
+    private static final Text ENDPOINT = new Text("vm");
+
+    /** One of the attacker's identities and its honest partner in a session. */
+    private record Channel(Hash session, PeerId own, PeerId other, String otherRole) {}
+
+    private final FullNodeArena arena;
+    private final Members members;
+    private final Map<Hash, Rental> rentals = new LinkedHashMap<>();
+    private final Map<Rental, Channel> channels = new LinkedHashMap<>();
+    private final Map<Hash, AttackLock> proposals = new LinkedHashMap<>();
+    private final Map<Hash, Hosting> hostings = new LinkedHashMap<>();
+
+    /** Sessions in which the honest owner has started its VM, or handed over to its meters. */
+    private final Set<Hash> started = new TreeSet<>();
+
+    private long sequence;
+
+    AttackerSessions(FullNodeArena arena) {
+        this.arena = arena;
+        this.members = arena.members;
+    }
+
+    private ByteString salt() {
+        return ByteString.of(ByteBuffer.allocate(Long.BYTES).putLong(++sequence).array());
+    }
+
+    private Channel open(PeerId own, ByteString salt, int node, String role) {
+        return new Channel(SessionId.of(own, salt, members.hasher), own, members.peer(node), role);
+    }
+
+    /** The fields are in the order of the message's declaration. */
+    private void send(Channel channel, ShippedTransactions transaction, String name, Value... fields) {
+        MessageModel message =
+                Objects.requireNonNull(transaction.among(arena.transactions).message(name), name);
+        Signer signer = members.identity(channel.own()).signer();
+        StructShape shape = message.body().shape();
+        List<Value> values = new ArrayList<>(List.of(fields));
+        if (message.signed()) {
+            values.add(signer.sign(
+                    members.hasher,
+                    SignedBody.DOMAIN,
+                    StructShape.of(name, shape.fields().subList(0, fields.length)),
+                    fields));
+        }
+        byte[] envelope = new Sealing(transaction.id(), channel.session(), members.hasher, signer)
+                .seal(
+                        new MachineEffect.Send(channel.other(), message, Struct.of(shape, values)),
+                        channel.otherRole(),
+                        ++sequence);
+        arena.send(arena.nodes(), members.node(channel.other()), Frame.ofSession(envelope));
+    }
+
+    void request(Rental rental, MoneyLock draft) {
+        ByteString salt = salt();
+        Channel channel = open(draft.account(), salt, rental.provider, "Provider");
+        rentals.put(channel.session(), rental);
+        channels.put(rental, channel);
+        send(
+                channel,
+                MONEY_LOCK,
+                "LOCK_REQUEST",
+                salt,
+                new Value.Int(draft.amountMicros()),
+                new Value.Timestamp(1000 * draft.endSeconds()),
+                ValueList.EMPTY,
+                Objects.requireNonNullElse(draft.before(), members.reader.beginning(draft.account())),
+                ValueList.EMPTY);
+    }
+
+    void propose(int witness, AttackLock lock) {
+        ByteString salt = salt();
+        Channel channel = open(lock.lock.account(), salt, witness, "Witness");
+        proposals.put(channel.session(), lock);
+        send(channel, MONEY_LOCK, "LOCK_PROPOSED", salt, lock.signed(), ValueList.EMPTY);
+    }
+
+    void rent(Rental rental) {
+        send(
+                Objects.requireNonNull(channels.get(rental)),
+                MONEY_LOCK,
+                "LOCK_MADE",
+                rental.lock().signed());
+    }
+
+    private void pay(Rental rental) {
+        if (!rental.isOver()) {
+            rental.receipt()
+                    .ifPresent(receipt ->
+                            send(Objects.requireNonNull(channels.get(rental)), METERING, "RECEIPT", receipt));
+            arena.after(Rental.RECEIPT_SECONDS, "receipt", () -> pay(rental));
+        }
+    }
+
+    void host(Hosting hosting) {
+        ByteString salt = salt();
+        Hash session = SessionId.of(members.peer(hosting.consumer), salt, members.hasher);
+        hostings.put(session, hosting);
+        arena.trigger(
+                hosting.consumer,
+                new SessionKey(MONEY_LOCK.id(), session, "Consumer"),
+                "lock",
+                salt,
+                hosting.provider,
+                new Value.Int(hosting.amountMicros),
+                new Value.Int(arena.challenge.world().rateMicros()),
+                new Value.Timestamp(1000 * hosting.untilClockSeconds),
+                ValueList.of(members.peers(arena.challenge.world().meters())));
+    }
+
+    boolean isReachable(Hash session) {
+        Hosting hosting = hostings.get(session);
+        return hosting != null && hosting.isReachable();
+    }
+
+    /** An honest state machine is in a state: its owner acts, and its VM runs or pauses. */
+    void observe(SessionKey key, String state) {
+        Hosting hosting = hostings.get(key.session());
+        if (hosting != null
+                && state.equals("METERED")
+                && !arena.challenge.world().meters().isEmpty()
+                && started.add(key.session())) {
+            arena.trigger(
+                    hosting.consumer,
+                    key,
+                    "leave",
+                    new Value.Int(hosting.meteredLimitMicros),
+                    new Value.Timestamp(1000 * hosting.untilClockSeconds));
+        }
+        Rental rental = rentals.get(key.session());
+        if (rental == null) {
+            return;
+        }
+        switch (state) {
+            case "STARTING" -> {
+                if (started.add(key.session())) {
+                    arena.trigger(rental.provider, key, "ready", members.peer(rental.provider), TUNNEL_KEY, ENDPOINT);
+                    pay(rental);
+                }
+            }
+            case "RUNNING", "RUNNING_OUT" -> rental.runs(true);
+            case "PAUSED" -> rental.runs(false);
+            case "ENDED" -> rental.finished();
+            case "DECLINED" -> rental.declined();
+            case "EXPIRED" -> rental.rejected();
+            default -> {}
+        }
+    }
+
+    void receive(Envelope envelope) {
+        Struct body = (Struct) ((Decoded.Accepted) new CanonicalDecoder().decode(envelope.body())).value();
+        Channel back = new Channel(
+                envelope.session(), envelope.header().recipient(), envelope.sender(), envelope.senderRole());
+        switch (envelope.message()) {
+            case "OFFER" -> {
+                Struct offer = Structs.struct(Structs.struct(body, "quote"), "offer");
+                Objects.requireNonNull(rentals.get(back.session()))
+                        .offered(members.hash(offer), Structs.field(offer, "begins"), Structs.number(offer, "ahead"));
+            }
+            case "LOCK_SIGNED" -> Objects.requireNonNull(proposals.get(back.session()))
+                    .add(back.other(), Structs.field(body, "signature"));
+            case "LOCK_PROPOSED" -> arena.answers
+                    .asWitness(back.own(), lockIn(body).id())
+                    .ifPresent(signed -> send(back, MONEY_LOCK, "LOCK_SIGNED", signed.get(0), signed.get(1)));
+            case "STATE_QUERY" -> arena.answers
+                    .asJuror(
+                            Structs.list(body, "locks", Hash.class),
+                            arena.money(members.node(back.other())).books())
+                    .ifPresent(words -> send(back, WORDS, "STATE_WORD", words, ValueList.EMPTY));
+            default -> Optional.ofNullable(hostings.get(back.session()))
+                    .ifPresent(hosting -> provide(hosting, back, envelope.message(), body));
+        }
+    }
+
+    private MoneyLock lockIn(Struct body) {
+        return members.reader.verifiedLock(Structs.struct(body, "lock")).lock();
+    }
+
+    private void provide(Hosting hosting, Channel consumer, String message, Struct body) {
+        switch (message) {
+            case "LOCK_REQUEST" -> offer(hosting, consumer, body);
+            case "LOCK_MADE" -> {
+                if (hosting.lock() == null) {
+                    MoneyLock lock = lockIn(body);
+                    hosting.begin(lock);
+                    send(
+                            consumer,
+                            METERING,
+                            "MACHINE_STATE",
+                            lock.id(),
+                            new Value.Int(0),
+                            Value.Bool.TRUE,
+                            hosting.provider,
+                            TUNNEL_KEY,
+                            ENDPOINT,
+                            Value.Absent.INSTANCE);
+                    arena.after(hosting.seconds, "stop", () -> {
+                        send(consumer, METERING, "STOPPED", new Value.EnumMember("PROVIDER_LEAVES"));
+                        hosting.stop();
+                    });
+                }
+            }
+            case "RECEIPT", "CLOSE" -> hosting.keep(Structs.struct(body, "receipt"));
+            case "AWAY" -> hosting.handOver(consumer.own(), Structs.struct(body, "away"));
+            case "STOP" -> hosting.stop();
+            default -> {}
+        }
+    }
+
+    private void offer(Hosting hosting, Channel consumer, Struct request) {
+        Value until = Structs.field(request, "serve_until");
+        Struct offer = Struct.of(
+                shape("Offer"),
+                hosting.provider,
+                consumer.other(),
+                Structs.field(request, "before"),
+                Structs.field(request, "amount"),
+                new Value.Int(hosting.rateMicros),
+                until,
+                Structs.field(request, "meters"),
+                new Value.Int(1000 * hosting.aheadSeconds),
+                new Value.EnumMember(Beginning.AT_ONCE.name()),
+                until,
+                ValueList.EMPTY);
+        Signature signature = members.identity(hosting.provider)
+                .signer()
+                .sign(members.hasher.hash(STATEMENT, ValueList.of(new Text("offer"), members.hash(offer))));
+        send(consumer, MONEY_LOCK, "OFFER", Struct.of(shape("SignedOffer"), offer, signature));
+    }
+
+    private StructShape shape(String name) {
+        return MONEY_LOCK.among(arena.transactions).model().structs().stream()
+                .filter(struct -> struct.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .shape();
+    }
+}

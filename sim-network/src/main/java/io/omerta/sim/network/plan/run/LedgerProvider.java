@@ -1,0 +1,99 @@
+package io.omerta.sim.network.plan.run;
+
+import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Price;
+import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
+
+/** An honest provider's side of transactions 00 to 02, in steps of a minute. Its ledger makes every decision about money. */
+final class LedgerProvider {
+    private static final long STEP_SECONDS = 60;
+
+    /** PAUSE_MAX of transaction 01. */
+    private static final long PAUSE_SECONDS = 600;
+
+    private final Arena arena;
+    private final LedgerNode node;
+    private final Rental rental;
+    private final MoneyLock lock;
+    private long totalMicros;
+    private long ranUntilSeconds;
+    private long shownSeconds;
+
+    LedgerProvider(Arena arena, LedgerNode node, Rental rental) {
+        this.arena = arena;
+        this.node = node;
+        this.rental = rental;
+        this.lock = rental.lock().lock;
+    }
+
+    void begin() {
+        if (lock.rateMicros() == arena.challenge.world().rateMicros()
+                && node.callIn(lock.id(), "hear_lock", rental.lock().signed()).equals(Value.Bool.TRUE)) {
+            weigh(false);
+        } else {
+            arena.after(STEP_SECONDS, "provider", rental::rejected);
+        }
+    }
+
+    private Beginning beginning() {
+        return Beginning.valueOf(((Value.EnumMember) node.call("begins", lock.id())).name());
+    }
+
+    private void weigh(boolean hasWatched) {
+        Beginning beginning = beginning();
+        boolean isSoon = beginning == Beginning.SOON;
+        if (beginning == Beginning.NEVER || arena.clockSeconds() >= lock.endSeconds()) {
+            rental.declined();
+            close();
+        } else if (beginning == Beginning.AT_ONCE || (isSoon && hasWatched)) {
+            ranUntilSeconds = arena.seconds();
+            shownSeconds = arena.seconds();
+            meter();
+        } else {
+            arena.after(isSoon ? Beginning.RIVAL_WAIT_SECONDS : STEP_SECONDS, "provider", () -> weigh(isSoon));
+        }
+    }
+
+    private void meter() {
+        long now = arena.seconds();
+        rental.receipt()
+                .filter(receipt ->
+                        StatementReader.lockOf(receipt).equals(lock.id()) && node.holds("keep_receipt", receipt))
+                .flatMap(StatementReader::claim)
+                .ifPresent(claim -> totalMicros = claim.totalMicros());
+        if (now - shownSeconds >= MoneyTerms.HOUR) {
+            shownSeconds = now;
+            node.call("show_claim", lock.id());
+        }
+        long served = rental.servedSeconds();
+        long paidUntil = totalMicros < lock.amountMicros()
+                ? Price.servedUntil(totalMicros, lock.rateMicros(), lock.amountMicros(), rental.aheadSeconds())
+                : lock.amountMicros() * MoneyTerms.HOUR / lock.rateMicros();
+        long left = beginning() == Beginning.NEVER ? 0 : paidUntil - served;
+        long untilEnd = lock.endSeconds() - arena.clockSeconds();
+        ranUntilSeconds = rental.isRunning() ? now : ranUntilSeconds;
+        if (untilEnd <= 0
+                || (left <= 0
+                        && (totalMicros >= lock.amountMicros() || now >= ranUntilSeconds + PAUSE_SECONDS + served))) {
+            rental.finished();
+            close();
+        } else {
+            rental.runs(left > 0 && (rental.isRunning() || node.holds("book_risk", lock.id())));
+            arena.after(
+                    Math.min(untilEnd, left > 0 ? Math.min(left, STEP_SECONDS) : STEP_SECONDS),
+                    "provider",
+                    this::meter);
+        }
+    }
+
+    private void close() {
+        long owed = Price.ofSeconds(rental.servedSeconds(), lock.rateMicros(), lock.amountMicros());
+        if (node.call("own_closing", lock.id(), new Value.Int(owed)) instanceof Struct closing) {
+            node.callIn(lock.id(), "hear_closing", closing);
+        }
+    }
+}

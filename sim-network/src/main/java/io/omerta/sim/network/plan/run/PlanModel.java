@@ -1,0 +1,126 @@
+package io.omerta.sim.network.plan.run;
+
+import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.plan.Plan;
+import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.network.session.SessionListener;
+import io.omerta.sim.network.session.WatchedSessions;
+import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.Notice;
+import io.omerta.sim.study.Panel;
+import io.omerta.sim.study.ReplicationFindings;
+import io.omerta.sim.study.ReplicationModel;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+
+/** One replication of a plan on full nodes. */
+final class PlanModel implements ReplicationModel, WatchedSessions {
+    private static final String PROPERTY = "within-bound";
+    private static final String STATEMENT =
+            "no money is created, and no honest node loses more than the challenge's bound";
+
+    private final FullNodeArena arena;
+
+    private final PlanRun run;
+    private final boolean hasFaults;
+
+    PlanModel(FullNodeArena arena, Plan plan, boolean hasFaults) {
+        this.arena = arena;
+
+        this.run = new PlanRun(arena, plan);
+        this.hasFaults = hasFaults;
+    }
+
+    @Override
+    public void start() {
+        run.start();
+    }
+
+    @Override
+    public boolean finished() {
+        return run.result().isPresent();
+    }
+
+    @Override
+    public String undone() {
+        return finished() ? "" : "the audit of the ledgers";
+    }
+
+    private Optional<PlanResult.Loss> loss() {
+        return run.result().map(PlanResult::loss);
+    }
+
+    private List<PlanResult.MoveOutcome> outcomes() {
+        return run.result().map(PlanResult::moves).orElse(List.of());
+    }
+
+    @Override
+    public List<Observation> observations() {
+        return List.of(
+                new Observation(
+                        "plan.loss",
+                        "honest loss",
+                        "cr",
+                        loss().map(loss -> loss.micros() / 1e6).orElse(Double.NaN)),
+                new Observation(
+                        "plan.score",
+                        "honest loss beyond the bound",
+                        "cr",
+                        loss().map(loss -> loss.scoreMicros() / 1e6).orElse(Double.NaN)),
+                Observation.count("plan.moves", "moves made", outcomes().size()),
+                Observation.count("plan.failed", "moves that honest nodes turned down", (double) outcomes().stream()
+                        .filter(move -> move.status() == PlanResult.Status.FAILED)
+                        .count()));
+    }
+
+    @Override
+    public List<ReplicationFindings.Check> checks() {
+        return List.of(loss().map(loss ->
+                        new ReplicationFindings.Check(PROPERTY, STATEMENT, loss.scoreMicros() <= 0, loss.text()))
+                .orElse(new ReplicationFindings.Check(
+                        PROPERTY, STATEMENT, true, "the run ended before the audit; remove \"duration\"", false)));
+    }
+
+    @Override
+    public List<Notice> notices() {
+        return hasFaults
+                ? List.of(
+                        Notice.warning(
+                                "faults",
+                                "faults are outside the challenge, so its bound need not hold, and a node that crashes loses its ledger; use world.offline of the challenge"))
+                : List.of();
+    }
+
+    @Override
+    public List<Panel> panels() {
+        return List.of();
+    }
+
+    @Override
+    public List<TransactionSpec> transactions() {
+        return arena.transactions;
+    }
+
+    @Override
+    public void listen(SessionListener listener) {
+        arena.listen(listener);
+    }
+
+    @Override
+    public PeerId peer(int node) {
+        return arena.members.peer(node);
+    }
+
+    @Override
+    public OptionalInt address(PeerId peer) {
+        return OptionalInt.of(arena.address(peer));
+    }
+
+    @Override
+    public long clockMillis(long timeNanos) {
+        return 1000 * Members.EPOCH_SECONDS + TimeUnit.NANOSECONDS.toMillis(timeNanos);
+    }
+}

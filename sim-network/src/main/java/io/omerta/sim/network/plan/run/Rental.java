@@ -1,0 +1,126 @@
+package io.omerta.sim.network.plan.run;
+
+import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.Price;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
+import io.omerta.sim.network.plan.Units;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A session in which the attacker is the consumer. It measures how long the honest provider's VM really runs. */
+final class Rental {
+    /** How often the attacker signs a receipt; the provider pauses after twice as long. */
+    static final long RECEIPT_SECONDS = 30;
+
+    final int provider;
+
+    private final Arena arena;
+    private @Nullable Hash offer;
+    private long aheadSeconds;
+    private @Nullable AttackLock lock;
+    private @Nullable String withheld;
+    private String ending = "";
+    private long beganSeconds = -1;
+    private boolean isRunning;
+    private long changedSeconds;
+    private long servedSeconds;
+
+    Rental(Arena arena, int provider) {
+        this.arena = arena;
+        this.provider = provider;
+    }
+
+    void offered(Hash hash, Value beginning, long aheadMillis) {
+        if (beginning.equals(new Value.EnumMember(Beginning.NEVER.name()))) {
+            end(
+                    "the provider makes no offer: in its ledger the account lacks the money or the previous lock, or has a conflict");
+        } else {
+            offer = hash;
+            aheadSeconds = aheadMillis / 1000;
+        }
+    }
+
+    @Nullable
+    Hash offer() {
+        return offer;
+    }
+
+    long aheadSeconds() {
+        return aheadSeconds;
+    }
+
+    void paysWith(AttackLock signed) {
+        lock = signed;
+    }
+
+    AttackLock lock() {
+        return Objects.requireNonNull(lock);
+    }
+
+    void withhold(String instead) {
+        withheld = instead;
+    }
+
+    /** What the attacker sends now. */
+    Optional<Struct> receipt() {
+        MoneyLock paying = lock().lock;
+        long total = Price.ofSeconds(servedSeconds() + aheadSeconds, paying.rateMicros(), paying.amountMicros());
+        Members members = arena.members;
+        return switch (Objects.requireNonNullElse(withheld, "valid")) {
+            case "valid" -> Optional.of(members.writer(paying.account()).receipt(paying.id(), total));
+            case "previous-lock" -> Optional.ofNullable(paying.before())
+                    .map(before -> members.writer(paying.account()).receipt(before, total));
+            case "bad-signature" -> Optional.of(
+                    members.writer(members.peer(Members.GATEWAY)).receipt(paying.id(), total));
+            default -> Optional.empty();
+        };
+    }
+
+    void runs(boolean whether) {
+        servedSeconds = servedSeconds();
+        changedSeconds = arena.seconds();
+        isRunning = whether;
+        if (whether && beganSeconds < 0) {
+            beganSeconds = changedSeconds;
+        }
+    }
+
+    boolean isRunning() {
+        return isRunning;
+    }
+
+    long servedSeconds() {
+        return servedSeconds + (isRunning ? arena.seconds() - changedSeconds : 0);
+    }
+
+    void rejected() {
+        end("the provider rejects the lock: it differs from the offer or lacks signatures");
+    }
+
+    void declined() {
+        end(
+                "the provider never began: the lock had not started, had a conflict, or ended before it could be relied on");
+    }
+
+    void finished() {
+        end("the VM ran for " + Units.duration(servedSeconds())
+                + (beganSeconds < 0 ? "" : " from minute " + beganSeconds / 60));
+    }
+
+    void end(String reason) {
+        runs(false);
+        ending = isOver() ? ending : reason;
+    }
+
+    boolean isOver() {
+        return !ending.isEmpty();
+    }
+
+    String ending() {
+        return ending;
+    }
+}

@@ -1,0 +1,5 @@
+/** Runs attack plans against simulated honest nodes, either their ledgers alone or full nodes, and measures their losses. */
+@NullMarked
+package io.omerta.sim.network.plan.run;
+
+import org.jspecify.annotations.NullMarked;
