@@ -54,8 +54,8 @@ record PeerJournal(
         }
     }
 
-    /** The newest version of sessions that this program knows. */
-    private static final byte VERSION = 2;
+    /** 2 has protocol v2. 3 has routine audits, which older releases would replay to other blocks, forking the chain. */
+    private static final byte VERSION = 3;
 
     /**
      * What the journal of a peer lacks that is to act with money of version 2. First comes an entry that keeps programs from it
@@ -66,7 +66,7 @@ record PeerJournal(
     static List<byte[]> missing(List<byte[]> journal, SortedMap<PeerId, Long> believedMicros, long nowMillis) {
         PeerJournal parts = split(journal);
         List<byte[]> missing = new ArrayList<>();
-        if (parts.versions.isEmpty()) {
+        if (parts.versions.stream().noneMatch(version -> version[0] == VERSION)) {
             missing.add(Part.VERSION.entry(new byte[] {VERSION}));
         }
         if (parts.money.isEmpty()) {

@@ -166,6 +166,22 @@ class MoneyQuestionGuardsTest {
     }
 
     @Test
+    void aRoutineAuditIsRecordedOnlyIfItFindsAProof() {
+        Struct rival = rival(whole());
+        MoneyMachine clean = audit();
+        clean.trigger("routine");
+        clean.await("CLEAN");
+        assertEquals(NONE, clean.get("culprits"));
+        assertEquals(List.of(), harness.blocks(ASKER, "AUDIT_RECORD"));
+
+        MoneyMachine finder = audit();
+        finder.trigger("routine");
+        finder.takes(2, holds("WITNESS_HOLDS", ValueList.of(rival), NONE, NONE));
+        finder.await("LIAR");
+        assertEquals(1, harness.blocks(ASKER, "AUDIT_RECORD").size());
+    }
+
+    @Test
     void nobodyAuditsItselfOrChecksNobody() {
         assertEquals(
                 "FAILED",
