@@ -4,9 +4,8 @@ name: many-lives
 title: Ten thousand sessions from lock to settlement
 description: |
   A thousand nodes, each of which may be consumer, provider and witness, begin five sessions a second, and every session is
-  locked, used, attested and paid: some five hundred messages each. It is what the speed of the simulator is measured by;
-  `.ci/bench-sessions` runs it and tells messages for each second of processor time. Its sessions are of version 1,
-  in which a node does nothing but its sessions; among whole peers of version 2 most messages are gossip.
+  locked, used, attested and paid: some five hundred messages each. It uses protocol v1, in which a node does nothing but its
+  sessions, so it measures the session engine alone.
 network:
   preset: omerta
   nodes: 1000
