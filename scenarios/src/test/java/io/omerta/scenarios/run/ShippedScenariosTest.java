@@ -148,6 +148,9 @@ class ShippedScenariosTest {
             if (sessions.daily().perConsumer() > 0 && !sessions.isMetered()) {
                 return List.of("network.nodes=" + NODES, "replications=2", "workload.days=3", "workload.per_day=0.1");
             }
+            if (sessions.isMetered() && scenario.mesh().network().nodes().count() > NODES) {
+                return List.of("network.nodes=" + NODES, "replications=1", "duration=4 min");
+            }
             if (sessions.isOfWholePeers()) {
                 // Whole peers, who talk all the time. Those of version 2 settle in for two minutes before they begin.
                 return List.of("replications=1", scenario.schemaVersion() == 1 ? "duration=140 s" : "duration=4 min");

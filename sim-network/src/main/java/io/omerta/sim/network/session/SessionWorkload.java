@@ -215,9 +215,11 @@ public final class SessionWorkload implements Workload {
     }
 
     private final class HostEvents implements HostListener {
+        private final boolean sendsFrames = spec.isOfWholePeers();
+
         @Override
         public void onSent(int from, int to, Parcel payload) {
-            if (spec.isOfWholePeers()) {
+            if (sendsFrames) {
                 traffic.count(payload);
             }
         }
