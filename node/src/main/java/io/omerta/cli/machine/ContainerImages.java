@@ -10,6 +10,7 @@ import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.RootDisk;
 import io.omerta.node.machine.SmallImage;
+import io.omerta.node.platform.Architecture;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -55,10 +56,12 @@ final class ContainerImages {
         try {
             ImageReference reference = ImageReference.parse(name);
             progress.accept("pulling " + name + " from " + reference.registry());
-            Registry.Pinned pinned = new Registry(reference, new RegistryLogin(System.getenv())).resolve();
+            Architecture architecture =
+                    store.find(SMALL).map(Image::architecture).orElseGet(Architecture::host);
+            Registry.Pinned pinned = new Registry(reference, new RegistryLogin(System.getenv())).resolve(architecture);
             List<Image.Part> parts = new ArrayList<>(small(store, progress).parts());
             parts.add(rootDisk(store, pinned.image(), applyConfig, progress));
-            Image image = new Image(parts);
+            Image image = new Image(parts, architecture);
             store.name(name, image, pinned.image().start(pinned.source()));
             progress.accept("pinned to " + pinned.source());
             return image;

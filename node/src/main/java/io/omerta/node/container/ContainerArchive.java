@@ -1,6 +1,7 @@
 package io.omerta.node.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.platform.Architecture;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.FileInputStream;
@@ -88,10 +89,15 @@ public final class ContainerArchive implements Closeable {
         return String.join("/", FlatImage.steps(name));
     }
 
-    /** The image, which can be read until the archive is closed. */
+    /** The image for amd64. */
     public ContainerImage image() throws IOException {
+        return image(Architecture.AMD64);
+    }
+
+    /** The image for an architecture, which can be read until the archive is closed. */
+    public ContainerImage image(Architecture architecture) throws IOException {
         if (has(DOCKER)) {
-            return dockerImage();
+            return dockerImage(architecture);
         }
         if (!has(OCI)) {
             throw new IOException(
@@ -99,7 +105,7 @@ public final class ContainerArchive implements Closeable {
                             + "; use \"docker save\", or unpack the output of \"docker export\" and add the folder with --root");
         }
         JsonNode index = blob(OCI).read().json();
-        List<JsonNode> candidates = ContainerImage.candidates(index);
+        List<JsonNode> candidates = ContainerImage.candidates(index, architecture);
         JsonNode variant = candidates.get(0).at("/platform/variant");
         requireOne(candidates.stream()
                 .filter(entry -> entry.at("/platform/variant").equals(variant))
@@ -107,30 +113,31 @@ public final class ContainerArchive implements Closeable {
                 .distinct()
                 .count());
         Blob.Store store = digest -> open("blobs/" + digest.replace(':', '/'));
-        return ContainerImage.of(index, store, store);
+        return ContainerImage.of(index, store, store, architecture);
     }
 
-    private ContainerImage dockerImage() throws IOException {
+    private ContainerImage dockerImage(Architecture architecture) throws IOException {
         JsonNode manifests = blob(DOCKER).read().json();
         if (manifests.isObject()) { // the "dir" format of skopeo and podman
             Blob.Store store = digest -> open(digest.substring(digest.indexOf(':') + 1));
-            return ContainerImage.of(manifests, digest -> store.open(digest + "." + DOCKER), store);
+            return ContainerImage.of(manifests, digest -> store.open(digest + "." + DOCKER), store, architecture);
         }
         List<JsonNode> configs = new ArrayList<>();
         List<ContainerImage> images = new ArrayList<>();
         for (JsonNode manifest : manifests) {
             JsonNode config = blob(manifest.path("Config").asText()).read().json();
-            if (ContainerImage.suits(config) && !configs.contains(config)) {
+            if (ContainerImage.suits(config, architecture) && !configs.contains(config)) {
                 images.add(new ContainerImage(
                         config,
                         ContainerImage.words(manifest.path("Layers")).stream()
                                 .map(this::blob)
-                                .toList()));
+                                .toList(),
+                        architecture));
             }
             configs.add(config);
         }
         if (images.isEmpty()) {
-            throw ContainerImage.wrongPlatform(configs);
+            throw ContainerImage.wrongPlatform(configs, architecture);
         }
         requireOne(images.size());
         return images.get(0);

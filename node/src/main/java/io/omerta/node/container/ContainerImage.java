@@ -2,6 +2,7 @@ package io.omerta.node.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.platform.Architecture;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,28 +13,31 @@ import java.util.stream.Collectors;
 
 /** The configuration and layers of an image for the platform of the VMs. */
 public final class ContainerImage {
-    private static final String PLATFORM = "linux/amd64";
+
     private static final int INDEXES_MAX = 8;
 
     private final JsonNode config;
     private final List<Blob> layers;
 
-    ContainerImage(JsonNode config, List<Blob> layers) throws IOException {
+    ContainerImage(JsonNode config, List<Blob> layers, Architecture architecture) throws IOException {
         if (!config.has("architecture")) {
             throw new IOException("it is not a container image: its configuration names no architecture");
         }
-        if (!suits(config)) {
-            throw wrongPlatform(List.of(config));
+        if (!suits(config, architecture)) {
+            throw wrongPlatform(List.of(config), architecture);
         }
         this.config = config;
         this.layers = List.copyOf(layers);
     }
 
     /** @param top a manifest or an index */
-    static ContainerImage of(JsonNode top, Blob.Store manifests, Blob.Store blobs) throws IOException {
+    static ContainerImage of(JsonNode top, Blob.Store manifests, Blob.Store blobs, Architecture architecture)
+            throws IOException {
         JsonNode manifest = top;
         for (int i = 0; i < INDEXES_MAX && manifest.has("manifests"); i++) {
-            manifest = Blob.of(candidates(manifest).get(0), manifests).read().json();
+            manifest = Blob.of(candidates(manifest, architecture).get(0), manifests)
+                    .read()
+                    .json();
         }
         if (!manifest.has("config")) {
             throw new IOException(
@@ -46,30 +50,30 @@ public final class ContainerImage {
             }
             layers.add(Blob.of(layer, blobs));
         }
-        return new ContainerImage(Blob.of(manifest.path("config"), blobs).read().json(), layers);
+        return new ContainerImage(Blob.of(manifest.path("config"), blobs).read().json(), layers, architecture);
     }
 
     /** The entries of an index that suit, lowest CPU variant first, because any provider may get the image. Never empty. */
-    static List<JsonNode> candidates(JsonNode index) throws IOException {
+    static List<JsonNode> candidates(JsonNode index, Architecture architecture) throws IOException {
         List<JsonNode> images = index.path("manifests")
                 .valueStream()
                 .filter(entry -> !entry.at("/platform/os").asText().equals("unknown")
                         && !entry.path("annotations").has("io.containerd.manifest.subject")) // attestations
                 .toList();
         List<JsonNode> suitable = images.stream()
-                .filter(entry -> suits(entry.path("platform")))
+                .filter(entry -> !entry.has("platform") || suits(entry.path("platform"), architecture))
                 .sorted(Comparator.comparing(
                         entry -> entry.at("/platform/variant").asText()))
                 .toList();
         if (suitable.isEmpty()) {
             throw wrongPlatform(
-                    images.stream().map(entry -> entry.path("platform")).toList());
+                    images.stream().map(entry -> entry.path("platform")).toList(), architecture);
         }
         return suitable;
     }
 
-    static boolean suits(JsonNode platform) {
-        return name(platform).equals(PLATFORM);
+    static boolean suits(JsonNode platform, Architecture architecture) {
+        return name(platform).equals("linux/" + architecture.word());
     }
 
     private static String name(JsonNode platform) {
@@ -77,7 +81,7 @@ public final class ContainerImage {
                 + platform.path("architecture").asText("amd64");
     }
 
-    static IOException wrongPlatform(List<JsonNode> platforms) {
+    static IOException wrongPlatform(List<JsonNode> platforms, Architecture architecture) {
         return new IOException(
                 platforms.isEmpty()
                         ? "it holds no image"
@@ -86,7 +90,8 @@ public final class ContainerImage {
                                         .map(ContainerImage::name)
                                         .distinct()
                                         .collect(Collectors.joining(", "))
-                                + ", and machines are amd64 with Linux; build or pull it with \"--platform " + PLATFORM
+                                + ", and machines are " + architecture.word()
+                                + " with Linux; build or pull it with \"--platform linux/" + architecture.word()
                                 + "\"");
     }
 

@@ -1,6 +1,7 @@
 package io.omerta.node.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.shell.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public record ContainerStart(String source, List<String> entrypoint, List<String
         } else if (!program.isEmpty()) {
             words.add(program);
         }
-        words.replaceAll(GuestSettings::quoted);
+        words.replaceAll(ShellWord::quoted);
         if (command != null) {
             words.add(command);
         }

@@ -1,5 +1,7 @@
 package io.omerta.node.container;
 
+import static io.omerta.node.shell.ShellWord.quoted;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -83,9 +85,5 @@ final class GuestSettings {
                     + "; correct the image, or add or pull it with --ignore-config");
         }
         return found;
-    }
-
-    static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
     }
 }

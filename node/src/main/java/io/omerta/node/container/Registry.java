@@ -1,6 +1,7 @@
 package io.omerta.node.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.platform.Architecture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -46,7 +47,7 @@ public final class Registry {
     }
 
     /** Resolves the tag once. Everything else is requested by digest and verified. */
-    public Pinned resolve() throws IOException {
+    public Pinned resolve(Architecture architecture) throws IOException {
         String version = reference.version();
         Blob.Store manifests = name -> get("manifests/" + name);
         Blob.Document top = new Blob(
@@ -57,7 +58,7 @@ public final class Registry {
                 .read();
         return new Pinned(
                 reference.registry() + "/" + reference.repository() + "@" + top.digest(),
-                ContainerImage.of(top.json(), manifests, digest -> get("blobs/" + digest)));
+                ContainerImage.of(top.json(), manifests, digest -> get("blobs/" + digest), architecture));
     }
 
     private InputStream get(String path) throws IOException {

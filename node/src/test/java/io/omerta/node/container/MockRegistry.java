@@ -18,6 +18,11 @@ public final class MockRegistry implements AutoCloseable {
 
     volatile boolean basic;
     volatile int failure;
+    /** Whether the storage server asks for a login with a token service of its own. */
+    volatile boolean storageAsks;
+
+    /** Where every request is redirected, if anywhere. */
+    volatile String redirect = "";
 
     private final TestImage image;
     private final HttpServer registry = listen();
@@ -30,7 +35,19 @@ public final class MockRegistry implements AutoCloseable {
         registry.createContext("/v2/team/app/", this::repository);
         storage.createContext("/", exchange -> {
             storageAuthorizations.add(authorization(exchange));
-            content(exchange);
+            if (storageAsks && exchange.getRequestURI().getPath().equals("/token")) {
+                send(exchange, 200, TestImage.json(Map.of("token", "guest")));
+            } else if (storageAsks && authorization(exchange).isEmpty()) {
+                send(
+                        exchange,
+                        401,
+                        "WWW-Authenticate",
+                        "Bearer realm=\"http://127.0.0.1:"
+                                + storage.getAddress().getPort()
+                                + "/token\",service=\"s\",scope=\"repository:team/app:pull\"");
+            } else {
+                content(exchange);
+            }
         });
         registry.start();
         storage.start();
@@ -61,7 +78,9 @@ public final class MockRegistry implements AutoCloseable {
     }
 
     private void repository(HttpExchange exchange) throws IOException {
-        if (failure != 0) {
+        if (!redirect.isEmpty()) {
+            send(exchange, 307, "Location", redirect);
+        } else if (failure != 0) {
             send(exchange, failure, "Retry-After", "90");
         } else if (!authorization(exchange).equals(basic ? login : "Bearer t" + token)) {
             send(

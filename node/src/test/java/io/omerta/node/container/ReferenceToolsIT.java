@@ -5,10 +5,10 @@ import static io.omerta.node.container.TestImage.tar;
 import static io.omerta.node.container.TestImage.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.RootDisk;
+import io.omerta.node.platform.Architecture;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -155,7 +155,7 @@ class ReferenceToolsIT {
 
     @Test
     void aDigestKeepsItsImageWhenTheTagMoves() throws Exception {
-        assumeTrue(Guests.succeeds("docker-registry", "--version"), "this needs docker-registry");
+        Guests.program("docker-registry", "docker-registry");
         Path config = Files.writeString(
                 folder.resolve("config.yml"), "version: 0.1\nhttp: {addr: '127.0.0.1:0'}\nstorage: {inmemory: {}}\n");
         Path log = folder.resolve("log");
@@ -183,7 +183,7 @@ class ReferenceToolsIT {
     }
 
     private static Registry.Pinned resolve(String reference) throws IOException {
-        return new Registry(ImageReference.parse(reference), new RegistryLogin(Map.of())).resolve();
+        return new Registry(ImageReference.parse(reference), new RegistryLogin(Map.of())).resolve(Architecture.AMD64);
     }
 
     private static void push(String tag, String file) throws IOException {

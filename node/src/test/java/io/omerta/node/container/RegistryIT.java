@@ -5,14 +5,17 @@ import static io.omerta.node.container.TestImage.tar;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.platform.Architecture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +41,7 @@ class RegistryIT {
         return new Registry(
                         ImageReference.parse(registry.host() + "/team/app" + version),
                         new RegistryLogin(Map.of("DOCKER_CONFIG", folder.toString(), "PATH", folder.toString())))
-                .resolve();
+                .resolve(Architecture.AMD64);
     }
 
     private String pull(String version) throws IOException {
@@ -100,5 +103,30 @@ class RegistryIT {
     void aRefusalNamesItsCause(int status, String reason) {
         registry.failure = status;
         assertRefused(reason, () -> resolve(":2"));
+    }
+
+    @Test
+    void aStorageServerThatAsksForALoginGetsNone() throws IOException {
+        registry.basic = true;
+        registry.login = "Basic " + AUTH;
+        registry.storageAsks = true;
+        Files.write(
+                folder.resolve("config.json"),
+                TestImage.json(Map.of("auths", Map.of(registry.host(), Map.of("auth", AUTH)))));
+        assertEquals("a=first b=2", pull(":1"));
+        assertEquals(Set.of("", "Bearer guest"), Set.copyOf(registry.storageAuthorizations));
+    }
+
+    @Test
+    @Timeout(20)
+    void aRedirectLoopEnds() {
+        registry.redirect = "http://" + registry.host() + "/v2/team/app/manifests/1";
+        assertRefused("redirects more than", () -> resolve(":1"));
+    }
+
+    @Test
+    void anOversizedManifestIsRefused() {
+        image.blobs.put("large", new byte[Blob.JSON_BYTES_MAX + 1]);
+        assertRefused("larger than its limit", () -> resolve(":large"));
     }
 }
