@@ -8,9 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Copies output files from the node's folder to the user's. It follows no link that it finds there. */
-final class ResultFiles {
+public final class ResultFiles {
     private ResultFiles() {}
 
     /** Copies a file or folder if it exists; returns whether the target also holds files from elsewhere. */
@@ -32,6 +33,21 @@ final class ResultFiles {
             hasOthers |= copy(each, to.resolve(from.relativize(each)));
         }
         return hasOthers || JobFolder.content(to).size() > content.size();
+    }
+
+    /** Copies the logs and output files of a job that is over; those of unfinished tasks go to {@code partial}. */
+    public static void copyAll(JobFolder job, int tasks, Path to) throws IOException {
+        Files.createDirectories(to);
+        Set<String> unfinished = new TreeSet<>();
+        for (int task = 0; task < tasks; task++) {
+            if (!Files.exists(job.results().resolve(task + ".out"))) {
+                unfinished.add("" + task);
+            }
+            for (String suffix : List.of("", ".out", ".err")) {
+                copy(job.results().resolve(task + suffix), to.resolve(task + suffix));
+            }
+        }
+        copyPartial(job, unfinished, to.resolve("partial"));
     }
 
     /** Copies the logs and saved outputs of tasks without a result; returns whether there were any. */

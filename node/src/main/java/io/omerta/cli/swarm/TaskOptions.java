@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -88,20 +87,13 @@ final class TaskOptions {
         if (inputs.isEmpty() && !excludes.isEmpty()) {
             throw new InvalidInputException("--exclude applies to --in, and there is none");
         }
-        Map<String, String> environment = new TreeMap<>();
-        for (String variable : variables) {
-            String[] parts = variable.split("=", 2);
-            if (parts.length < 2) {
-                throw new InvalidInputException("--env: write NAME=VALUE, not \"" + variable + "\"");
-            }
-            environment.put(parts[0], parts[1]);
-        }
+
         try {
             return new TaskPlan(
                     hasJobFile || hasInputs(),
                     outputs,
                     quantity("--output-max", outputMax, BYTES, "512MiB or 2GiB"),
-                    environment,
+                    TaskPlan.variables(variables),
                     setup,
                     arguments(),
                     checkpoint,

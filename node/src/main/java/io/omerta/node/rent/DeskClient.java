@@ -1,11 +1,13 @@
 package io.omerta.node.rent;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.ops.ShortPath;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -26,12 +28,34 @@ public final class DeskClient implements Closeable {
     public static DeskClient open(Path socket) throws IOException {
         try (ShortPath path = new ShortPath(socket)) {
             return new DeskClient(SocketChannel.open(UnixDomainSocketAddress.of(path.get())));
+        } catch (SocketException e) {
+            throw new IOException(
+                    "the node is not running (nothing listens at " + socket + "); start it with \"omerta node start\"",
+                    e);
         }
     }
 
     /** A command, to which its arguments are to be added. */
     public static ObjectNode command(String name) {
         return MachineDesk.JSON.createObjectNode().put("command", name);
+    }
+
+    /** The {@code request} command for a VM, which is also the {@code machine} of a job. */
+    public static ObjectNode request(Wish wish) {
+        ObjectNode command = command("request")
+                .put("image", wish.image())
+                .put("cpus", wish.size().cpus())
+                .put("memory_bytes", wish.size().memoryBytes())
+                .put("scratch_bytes", wish.size().scratchBytes())
+                .put("seconds", wish.seconds())
+                .put("micros_per_hour_max", wish.microsPerHourMax())
+                .put("network", wish.network())
+                .put("user_data", wish.start().userData());
+        ArrayNode from = command.putArray("from");
+        wish.from().forEach(provider -> from.add(provider.toHex()));
+        ArrayNode allow = command.putArray("allow");
+        wish.allow().forEach(allow::add);
+        return command;
     }
 
     /**

@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,12 +58,16 @@ final class JobFleet implements Fleet {
             return new JobMachine(
                     tenant.request(wish.from(provider).atMost(microsPerHour.getOrDefault(provider, 0L)), say::accept));
         } catch (RentException e) {
-            String why = String.valueOf(e.getMessage());
-            if (why.contains(MeteredPayment.NO_MONEY)) {
-                throw new NoMoneyException(why);
+            if (e.lacksMoney()) {
+                throw new NoMoneyException(String.valueOf(e.getMessage()));
             }
             throw e;
         }
+    }
+
+    @Override
+    public long nowMillis() {
+        return tenant.nowMillis();
     }
 
     private List<Rented> rented() {
@@ -151,11 +154,9 @@ final class JobFleet implements Fleet {
         @Override
         public Optional<Term> term() {
             Rental rental = tenant.rental(rented);
-            return Optional.ofNullable(
-                            rental.describe(MachineDesk.JSON.createObjectNode()).get("until"))
-                    .map(until -> new Term(
-                            Instant.parse(until.asText()).toEpochMilli(),
-                            rental.current().microsPerHourMax()));
+            return rental.endMillis().stream()
+                    .mapToObj(end -> new Term(end, rental.current().microsPerHourMax()))
+                    .findAny();
         }
 
         @Override

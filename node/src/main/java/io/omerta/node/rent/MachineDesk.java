@@ -3,6 +3,7 @@ package io.omerta.node.rent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.ops.OwnersSocket;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -12,9 +13,13 @@ import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -49,6 +54,31 @@ public final class MachineDesk implements Closeable {
             ObjectNode done = JSON.createObjectNode();
             done.set("done", answer);
             write(done);
+        }
+
+        /** Runs work on this thread, and interrupts it if the client disconnects. */
+        <T> T whileConnected(Callable<T> work) throws Exception {
+            FutureTask<T> task = new FutureTask<>(work);
+            Thread watcher = new Thread(
+                    () -> {
+                        try {
+                            while (channel.read(ByteBuffer.allocate(1)) >= 0) {
+                                // Nothing follows a request.
+                            }
+                        } catch (IOException closed) {
+                            // By either side.
+                        }
+                        task.cancel(true);
+                    },
+                    "machine desk client");
+            watcher.setDaemon(true);
+            watcher.start();
+            task.run();
+            try {
+                return task.get();
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof Exception cause ? cause : e;
+            }
         }
 
         void write(JsonNode message) throws IOException {
@@ -123,7 +153,12 @@ public final class MachineDesk implements Closeable {
         try {
             answer = handler.answer(JSON.readTree(request), client);
         } catch (Exception e) {
-            client.write(JSON.createObjectNode().put("error", String.valueOf(e.getMessage())));
+            client.write(JSON.createObjectNode()
+                    .put(
+                            "error",
+                            e instanceof FileSystemException file
+                                    ? FileTrouble.describe(file)
+                                    : String.valueOf(e.getMessage())));
             return false;
         }
         if (answer == null) {

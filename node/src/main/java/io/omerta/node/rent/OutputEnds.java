@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Keeps the beginning and the end of what a command writes: why a long one has failed is told last. For use by several threads. */
-final class OutputEnds extends OutputStream {
+public final class OutputEnds extends OutputStream {
     private final int headBytes;
     private final int tailBytes;
     private final ByteArrayOutputStream head = new ByteArrayOutputStream();
@@ -17,7 +17,7 @@ final class OutputEnds extends OutputStream {
     private long written;
 
     /** @param bytesMax of both ends together */
-    OutputEnds(int bytesMax) {
+    public OutputEnds(int bytesMax) {
         this.tailBytes = bytesMax / 2;
         this.headBytes = bytesMax - tailBytes;
     }
@@ -44,12 +44,12 @@ final class OutputEnds extends OutputStream {
         return Arrays.copyOfRange(tail.toByteArray(), Math.max(0, tail.size() - tailBytes), tail.size());
     }
 
-    synchronized boolean isCut() {
+    public synchronized boolean isCut() {
         return written > headBytes + tailBytes;
     }
 
     /** As UTF-8; a line in the middle says how much is missing there. */
-    synchronized String text() {
+    public synchronized String text() {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         text.writeBytes(head.toByteArray());
         if (isCut()) {

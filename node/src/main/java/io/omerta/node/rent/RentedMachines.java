@@ -1,8 +1,8 @@
 package io.omerta.node.rent;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.shell.ShellWord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apiguardian.api.API;
@@ -50,10 +51,24 @@ public final class RentedMachines implements AutoCloseable {
         return DeskClient.rented(socket);
     }
 
+    /** The stored images, each with {@code name} and {@code bytes}. */
+    public JsonNode images() throws IOException {
+        return DeskClient.ask(socket, DeskClient.command("images")).path("images");
+    }
+
+    /** Forgets the connections to VMs that have ended. */
+    void retain(Set<String> running) {
+        lines.forEach((id, line) -> {
+            if (!running.contains(id) && lines.remove(id, line)) {
+                line.hangUp();
+            }
+        });
+    }
+
     /** The most that an hour would cost of a machine that is rented now. */
     public long microsPerHourMax(Wish wish) throws IOException {
         ObjectNode command = DeskClient.command("offers");
-        command.set("wish", request(wish));
+        command.set("wish", DeskClient.request(wish));
         return DeskClient.ask(socket, command).path("micros_per_hour_max").asLong(wish.microsPerHourMax());
     }
 
@@ -67,7 +82,7 @@ public final class RentedMachines implements AutoCloseable {
     public String rent(Wish wish, Consumer<String> say) throws IOException {
         List<String> locked = new ArrayList<>();
         try (DeskClient client = DeskClient.open(socket)) {
-            JsonNode machine = client.borrow(request(wish), line -> {
+            JsonNode machine = client.borrow(DeskClient.request(wish), line -> {
                 RentingSteps.locked(line).ifPresent(locked::add);
                 say.accept(line);
             });
@@ -86,23 +101,6 @@ public final class RentedMachines implements AutoCloseable {
             }
             throw e;
         }
-    }
-
-    private static ObjectNode request(Wish wish) {
-        ObjectNode command = DeskClient.command("request")
-                .put("image", wish.image())
-                .put("cpus", wish.size().cpus())
-                .put("memory_bytes", wish.size().memoryBytes())
-                .put("scratch_bytes", wish.size().scratchBytes())
-                .put("seconds", wish.seconds())
-                .put("micros_per_hour_max", wish.microsPerHourMax())
-                .put("network", wish.network())
-                .put("user_data", wish.start().userData());
-        ArrayNode from = command.putArray("from");
-        wish.from().forEach(provider -> from.add(provider.toHex()));
-        ArrayNode allow = command.putArray("allow");
-        wish.allow().forEach(allow::add);
-        return command;
     }
 
     /**
@@ -126,7 +124,7 @@ public final class RentedMachines implements AutoCloseable {
         return to(id).use(shell -> shell.run(awaited(line), in, err, output -> output.transferTo(out)));
     }
 
-    private MachineLine to(String id) {
+    MachineLine to(String id) {
         return lines.computeIfAbsent(id, unknown -> new MachineLine(socket, id));
     }
 
@@ -165,11 +163,11 @@ public final class RentedMachines implements AutoCloseable {
     }
 
     /** To begin a line with: a named pipe would keep it waiting for ever. */
-    private static String noPipe(String file) {
+    static String noPipe(String file) {
         return "if [ -p " + file + " ]; then echo 'a pipe, not a file' >&2; exit 1; fi; ";
     }
 
-    private static void requireDone(int exitCode, String path, OutputEnds err) {
+    static void requireDone(int exitCode, String path, OutputEnds err) {
         if (exitCode != 0) {
             throw new RentException(path + ": " + err.text().strip());
         }
@@ -186,7 +184,7 @@ public final class RentedMachines implements AutoCloseable {
             throw new RentException(
                     "no command or path can hold the character NUL; give such bytes as input, or in a file");
         }
-        return "'" + word.replace("'", "'\\''") + "'";
+        return ShellWord.quoted(word);
     }
 
     /**

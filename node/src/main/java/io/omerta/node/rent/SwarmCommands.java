@@ -45,7 +45,8 @@ final class SwarmCommands {
         };
     }
 
-    private ObjectNode run(JsonNode request) throws IOException {
+    /** Checks a request for a job against the images and offers, before any money is locked. */
+    JobOrder order(JsonNode request) throws IOException {
         ObjectNode machine = request.path("machine").deepCopy();
         Wish wish = wishes.read(machine);
         ArrayNode from = machine.putArray("from"); // whole ids, which are understood while nobody can be reached
@@ -56,9 +57,8 @@ final class SwarmCommands {
         if (offers.stream().noneMatch(offer -> offer.wouldSuit(wish))) {
             throw Offer.noneSuits(offers, wish);
         }
-        JobOrder order;
         try {
-            order = new JobOrder(
+            return new JobOrder(
                     String.format(Locale.ROOT, "%08x", new SecureRandom().nextInt()),
                     request.path("count").asInt(),
                     request.path("line").asText(),
@@ -73,6 +73,11 @@ final class SwarmCommands {
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private ObjectNode run(JsonNode request) throws IOException {
+        JobOrder order = order(request);
+        Wish wish = wishes.read(order.machine());
         Path inputs = request.has("inputs") ? Path.of(request.path("inputs").asText()) : null;
         long room = wish.size().scratchBytes() > 0
                 ? wish.size().scratchBytes()
@@ -105,6 +110,7 @@ final class SwarmCommands {
 
     private static ObjectNode view(Job job, int endsFrom, long linesFrom) {
         Job.View view = job.view(endsFrom, linesFrom);
+        int spareTasks = job.isPool() ? view.waiting() : 0;
         Fleet.Cost cost = job.cost();
         ObjectNode answer = MachineDesk.JSON
                 .createObjectNode()
@@ -112,8 +118,8 @@ final class SwarmCommands {
                 .put("state", view.state().name().toLowerCase(Locale.ROOT))
                 .put("since", Instant.ofEpochMilli(job.order().sinceMillis()).toString())
                 .put("command", job.order().command())
-                .put("tasks", view.count())
-                .put("waiting", view.waiting())
+                .put("tasks", view.count() - spareTasks)
+                .put("waiting", view.waiting() - spareTasks)
                 .put("running", view.running())
                 .put("machines", view.machines())
                 .put("machines_coming", view.coming())

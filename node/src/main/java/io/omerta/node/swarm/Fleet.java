@@ -128,4 +128,9 @@ public interface Fleet {
     default Cost cost() {
         return new Cost(spentMicros(), true);
     }
+
+    /** The time since 1970 on the clock by which rentals end. */
+    default long nowMillis() {
+        return System.currentTimeMillis();
+    }
 }

@@ -1,6 +1,6 @@
 package io.omerta.node.swarm;
 
-import static io.omerta.node.swarm.TaskScript.quoted;
+import static io.omerta.node.shell.ShellWord.quoted;
 
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,6 @@
 package io.omerta.node.swarm;
 
 import io.omerta.node.identity.ShortPeerId;
-import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,12 +9,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A job that is being done: one thread rents machines while there are tasks for them, and each machine has a thread that gives it task
@@ -60,18 +58,10 @@ public final class Job implements AutoCloseable {
     /** Between two questions for offers while there is none. */
     private static final int PLACES_TICKS = 6;
 
-    private static final int REST_TICKS = 30;
-    private static final int REST_DOUBLED_MAX = 5;
     private static final long PENNILESS_NANOS = 120_000_000_000L;
     static final int FAILURES_MAX = 5;
     private static final int LINES_MAX = 500;
-    private static final String ENDED_FILE = "ended";
-
-    /** One whose machines failed is left alone for a while, each time longer. */
-    private static final class Failing {
-        int times;
-        long until;
-    }
+    static final String ENDED_FILE = "ended";
 
     private final JobOrder order;
     private final Path folder;
@@ -86,13 +76,13 @@ public final class Job implements AutoCloseable {
     private final long tickMillis;
     private final Map<String, Fleet.Machine> machines = new LinkedHashMap<>();
     private final List<Fleet.Place> renting = new ArrayList<>();
-    private final Map<PeerId, Failing> failing = new HashMap<>();
+    private final ProviderChoice providers;
     private final Deque<String> lines = new ArrayDeque<>();
     private final List<Thread> threads = new ArrayList<>();
     private final long begunAt = System.nanoTime();
     private long linesEver;
     private String waitingFor = "";
-    private String lackOfMoney = "";
+    private int machinesMax;
     private long placesAt = System.nanoTime();
     private long pennilessSince;
 
@@ -109,7 +99,9 @@ public final class Job implements AutoCloseable {
         this.book = new TaskBook(order.count(), order.tries(), folder.resolve("tasks"));
         TaskScript script = new TaskScript(order);
         this.files = new TaskFiles(order, new JobFolder(results));
-        this.times = new RentalTimes(order, this::tell);
+        this.times = new RentalTimes(order, fleet::nowMillis, this::tell);
+        this.providers = new ProviderChoice(tickMillis);
+        this.machinesMax = isPool() ? 0 : order.machines();
         this.fleet = fleet;
         this.silences = new Silences(fleet, this::tell);
         this.handover = new Handover(book, script, this::tell);
@@ -146,8 +138,40 @@ public final class Job implements AutoCloseable {
         return closed || unwanted || book.isDone();
     }
 
-    boolean isWanted() {
-        return !closed && !unwanted;
+    /** Whether the job still uses a VM. */
+    synchronized boolean wants(Fleet.Machine machine) {
+        return !closed && !unwanted && machines.containsKey(machine.id());
+    }
+
+    /** Whether it belongs to a {@link Pool}. */
+    public boolean isPool() {
+        return Files.exists(folder.resolve(Pool.MARK_FILE));
+    }
+
+    /** The VM of each running task. */
+    Map<Integer, String> placement() {
+        return book.placement();
+    }
+
+    /** Changes the number of VMs. Of a surplus, those are released first that are not to be kept. */
+    void resize(int size, Set<String> keep) throws IOException {
+        List<Fleet.Machine> surplus;
+        synchronized (this) {
+            machinesMax = size;
+            surplus = machines.values().stream()
+                    .sorted(Comparator.comparing(machine -> !keep.contains(machine.id())))
+                    .skip(size)
+                    .toList();
+            surplus.forEach(machine -> machines.remove(machine.id()));
+        }
+        surplus.forEach(Fleet.Machine::release);
+        for (Fleet.Machine machine : surplus) {
+            book.lost(machine.id());
+        }
+    }
+
+    private synchronized boolean needsMore() {
+        return !isOver() && machines.size() < machinesMax;
     }
 
     synchronized void tell(String line) {
@@ -211,7 +235,7 @@ public final class Job implements AutoCloseable {
         int wanted;
         synchronized (this) {
             present = present();
-            wanted = Math.min(order.machines() - machines.size() - renting.size(), book.waiting() - renting.size());
+            wanted = Math.min(machinesMax - machines.size() - renting.size(), book.waiting() - renting.size());
         }
         silences.look(present, tick());
         present.stream().filter(machine -> !silences.trouble(machine).isEmpty()).forEach(Fleet.Machine::interrupt);
@@ -252,11 +276,11 @@ public final class Job implements AutoCloseable {
         long free = freeMicros();
         int begun = 0;
         synchronized (this) {
-            waitingFor = whyNone(places);
+            waitingFor = providers.whyNone(places);
             for (; begun < wanted; begun++) {
-                Fleet.Place place = best(places, Math.max(0, free));
+                Fleet.Place place = providers.best(places, Math.max(0, free), renting, present());
                 if (place == null) {
-                    if (best(places, Long.MAX_VALUE) != null) {
+                    if (providers.best(places, Long.MAX_VALUE, renting, present()) != null) {
                         waitingFor = "another machine may cost more than is left of the sum that was set, since all"
                                 + " of its --time counts";
                         endIfPenniless();
@@ -272,48 +296,12 @@ public final class Job implements AutoCloseable {
         return begun;
     }
 
-    /** What is waited for if no place is taken, unless that is money. */
-    private String whyNone(List<Fleet.Place> places) {
-        if (places.isEmpty()) {
-            return "nobody who can be reached offers machines that suit";
-        }
-        if (!lackOfMoney.isEmpty()) {
-            return "waiting for money: " + lackOfMoney;
-        }
-        return places.stream().anyMatch(place -> place.free() > 0 && isResting(place.provider()))
-                ? "a provider whose machine was lost is asked again in a while"
-                : "all machines that suit are taken";
-    }
-
-    private Fleet.@Nullable Place best(List<Fleet.Place> places, long microsMax) {
-        return places.stream()
-                .filter(place -> place.micros() <= microsMax)
-                .filter(place -> place.free() > count(renting, place.provider()))
-                .filter(place -> !isResting(place.provider()))
-                .min(Comparator.comparingLong(place -> count(renting, place.provider())
-                        + machines.values().stream()
-                                .filter(machine -> machine.provider().equals(place.provider()))
-                                .count()))
-                .orElse(null);
-    }
-
-    private boolean isResting(PeerId provider) {
-        Failing rests = failing.get(provider);
-        return rests != null && rests.until - System.nanoTime() >= 0;
-    }
-
     private long tick() {
         return (System.nanoTime() - begunAt) / ticks(1);
     }
 
     private long ticks(int count) {
         return TimeUnit.MILLISECONDS.toNanos(count * tickMillis);
-    }
-
-    private static long count(List<Fleet.Place> places, PeerId provider) {
-        return places.stream()
-                .filter(place -> place.provider().equals(provider))
-                .count();
     }
 
     /** Bills that are still open may leave something of the sum. */
@@ -323,8 +311,10 @@ public final class Job implements AutoCloseable {
         } else if (pennilessSince == 0) {
             pennilessSince = System.nanoTime();
         } else if (System.nanoTime() - pennilessSince > PENNILESS_NANOS) {
-            tell("what is left of the sum pays for no machine; to run the rest: omerta swarm retry " + order.id()
-                    + " --sum CREDITS");
+            tell("the rest of the spending limit pays for no VM"
+                    + (isPool()
+                            ? ""
+                            : "; to run the remaining tasks: omerta swarm retry " + order.id() + " --sum CREDITS"));
             end();
         }
     }
@@ -334,7 +324,7 @@ public final class Job implements AutoCloseable {
         Fleet.Machine machine;
         try {
             machine = fleet.rent(place.provider(), line -> {
-                if (isOver()) {
+                if (!needsMore()) {
                     throw new UncheckedIOException(new IOException("nobody wants it any more"));
                 }
                 step = name + ": " + line;
@@ -342,12 +332,8 @@ public final class Job implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             synchronized (this) {
                 renting.remove(place);
-                if (!isOver()) {
-                    lackOfMoney = e instanceof Fleet.NoMoneyException ? String.valueOf(e.getMessage()) : "";
-                    if (!lackOfMoney.isEmpty()) {
-                        failing.remove(place.provider()); // not its fault, so the pause does not grow
-                    }
-                    rest(place.provider());
+                if (needsMore()) {
+                    providers.notRented(place.provider(), e);
                     tell(name + ": no machine: " + e.getMessage());
                 }
             }
@@ -355,16 +341,13 @@ public final class Job implements AutoCloseable {
         }
         synchronized (this) {
             renting.remove(place);
-            lackOfMoney = "";
-            machines.put(machine.id(), machine);
+            providers.rented();
+            if (machines.size() < machinesMax) {
+                add(machine);
+            }
         }
         tell(name + ": the machine " + machine.id() + " is there");
         work(machine);
-    }
-
-    private void rest(PeerId provider) {
-        Failing rests = failing.computeIfAbsent(provider, unknown -> new Failing());
-        rests.until = System.nanoTime() + (ticks(REST_TICKS) << Math.min(rests.times++, REST_DOUBLED_MAX));
     }
 
     /** Gives a machine one task after another, until none is left, or it is lost. */
@@ -385,7 +368,7 @@ public final class Job implements AutoCloseable {
 
     void giveUp(Fleet.Machine machine, String why) throws IOException {
         synchronized (this) {
-            rest(machine.provider());
+            providers.backOff(machine.provider());
         }
         lose(machine.id(), why);
     }
@@ -468,7 +451,7 @@ public final class Job implements AutoCloseable {
         if (machines.isEmpty() && !renting.isEmpty() && !step.isEmpty()) {
             return step;
         }
-        return book.waiting() > renting.size() && machines.size() + renting.size() < order.machines() ? waitingFor : "";
+        return book.waiting() > renting.size() && machines.size() + renting.size() < machinesMax ? waitingFor : "";
     }
 
     /** Ends it: its machines are given back, and what they have not finished is lost. */

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  * @param results holds {@code TASK.out} and {@code TASK.err} of the tasks that have ended
  */
 public record JobFolder(Path results) {
+    /** A VM decides how much it sends, and a node that cannot write its journal has to stop. */
+    private static final long RESERVE_BYTES = 64 << 20;
+
     /** The output files of a task that has ended. */
     public Path outputs(int task) {
         return results.resolve(Integer.toString(task));
@@ -38,7 +41,7 @@ public record JobFolder(Path results) {
     }
 
     /** Deletes a file or folder if it exists, without following links. */
-    static void delete(Path tree) throws IOException {
+    public static void delete(Path tree) throws IOException {
         if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
             for (Path each : content(tree)) {
                 delete(each);
@@ -63,5 +66,10 @@ public record JobFolder(Path results) {
         } catch (IOException noLinks) {
             Files.copy(from, to);
         }
+    }
+
+    /** How many bytes may still be written to a folder. */
+    public static long spareBytes(Path folder) {
+        return Math.max(0, folder.toFile().getUsableSpace() - RESERVE_BYTES);
     }
 }

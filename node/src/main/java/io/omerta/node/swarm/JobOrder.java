@@ -38,7 +38,7 @@ public record JobOrder(
     public static final int COUNT_MAX = 100_000;
 
     private static final JsonMapper JSON = new JsonMapper();
-    private static final int MACHINES_MAX = 200;
+    static final int MACHINES_MAX = 200;
     private static final int TRIES_MAX = 100;
 
     public JobOrder {

@@ -43,6 +43,9 @@ public final class Jobs implements AutoCloseable {
             for (Path each : files.filter(Files::isDirectory).toList()) {
                 try {
                     JobOrder order = JobOrder.read(each.resolve(ORDER));
+                    if (Files.exists(each.resolve(Pool.MARK_FILE))) {
+                        Files.write(each.resolve(Job.ENDED_FILE), new byte[0]); // its program is disconnected
+                    }
                     Job job = all.start(order, each);
                     if (job.state() != Job.State.RUNNING
                             && System.currentTimeMillis() - order.sinceMillis() > KEPT_MILLIS) {
@@ -78,8 +81,20 @@ public final class Jobs implements AutoCloseable {
      * @param inputs an {@link InputArchive}, which the caller may delete afterwards but must not change
      */
     public Job begin(JobOrder order, @Nullable Path inputs) throws IOException {
+        return start(order, store(order, inputs, false));
+    }
+
+    /** Starts a pool without VMs. */
+    public Pool beginPool(JobOrder order) throws IOException {
+        return new Pool(start(order, store(order, null, true)));
+    }
+
+    private Path store(JobOrder order, @Nullable Path inputs, boolean isPool) throws IOException {
         Path own = Files.createDirectory(folder.resolve(order.id()));
         try {
+            if (isPool) {
+                Files.createFile(own.resolve(Pool.MARK_FILE));
+            }
             if (inputs != null) {
                 JobFolder.link(inputs, new JobFolder(own.resolve("results")).inputs());
             }
@@ -88,7 +103,7 @@ public final class Jobs implements AutoCloseable {
             JobFolder.delete(own);
             throw new IOException("the job cannot be stored: " + FileTrouble.describe(e), e);
         }
-        return start(order, own);
+        return own;
     }
 
     /**
@@ -99,6 +114,9 @@ public final class Jobs implements AutoCloseable {
      */
     public synchronized Job retry(Job job, long microsMax) throws IOException {
         String id = job.order().id();
+        if (job.isPool()) {
+            throw new IOException("the job " + id + " is the worker pool of a program; run that program again");
+        }
         if (job.state() == Job.State.RUNNING || !job.equals(jobs.get(id))) {
             throw new IOException("the job " + id + " still runs; wait for it, or end it: omerta swarm end " + id);
         }

@@ -11,7 +11,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Unpacks an archive whose content a provider decides. It creates only plain files and folders, so no link can lead out. */
-final class OutputArchive {
+public final class OutputArchive {
     private static final int ENTRIES_MAX = 100_000;
 
     /** The library holds the headers of an entry in memory. */
@@ -43,7 +43,7 @@ final class OutputArchive {
      *
      * @throws IOException if the archive is damaged, too large or leaves the folder
      */
-    static void unpack(Path archive, Path folder, long bytesMax) throws IOException {
+    public static void unpack(Path archive, Path folder, long bytesMax) throws IOException {
         Path root = Files.createDirectory(folder).toRealPath();
         try (Limited in = new Limited(new BufferedInputStream(Files.newInputStream(archive), 1 << 16));
                 TarArchiveInputStream tar = new TarArchiveInputStream(in, "UTF-8")) {

@@ -32,11 +32,13 @@ final class RentalTimes {
 
     private final long seconds;
     private final boolean renews;
+    private final LongSupplier nowMillis;
     private final Consumer<String> say;
     private final Map<String, Rental> rentals = new ConcurrentHashMap<>();
     private double longestSeconds;
 
-    RentalTimes(JobOrder order, Consumer<String> say) {
+    RentalTimes(JobOrder order, LongSupplier nowMillis, Consumer<String> say) {
+        this.nowMillis = nowMillis;
         this.seconds = order.machine().path("seconds").asLong(3_600);
         this.renews = order.microsMax() < Long.MAX_VALUE || order.plan().taskSeconds() > 0;
         this.say = say;
@@ -62,7 +64,7 @@ final class RentalTimes {
             machine.term().ifPresent(term -> {
                 rental.endMillis = term.endMillis();
                 if (rental.pending == null
-                        && System.currentTimeMillis() >= rental.againMillis
+                        && nowMillis.getAsLong() >= rental.againMillis
                         && leftMillis(machine) < Math.min(seconds * 500, LEAD_MILLIS_MAX)) {
                     extend(machine, term.microsPerHour(), freeMicros.getAsLong());
                 }
@@ -93,7 +95,7 @@ final class RentalTimes {
         if (problem.isEmpty()) {
             say.accept("the VM " + machine.id() + " is renewed");
         } else {
-            rental.againMillis = System.currentTimeMillis() + AGAIN_MILLIS;
+            rental.againMillis = nowMillis.getAsLong() + AGAIN_MILLIS;
             if (rental.problem.isEmpty()) {
                 say.accept("the VM " + machine.id() + " is not renewed past its --time: " + problem);
             }
@@ -111,7 +113,7 @@ final class RentalTimes {
     }
 
     long leftMillis(Fleet.Machine machine) {
-        return of(machine).endMillis - System.currentTimeMillis();
+        return of(machine).endMillis - nowMillis.getAsLong();
     }
 
     /** Notes how long a task has run. */

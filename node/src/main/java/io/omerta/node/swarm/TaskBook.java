@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,7 +151,7 @@ final class TaskBook implements Closeable {
             return there.get(0);
         }
         Integer task = waiting.peek();
-        if (task == null) {
+        if (task == null || gone.contains(machine)) {
             gone.add(machine);
             return null;
         }
@@ -241,6 +242,13 @@ final class TaskBook implements Closeable {
     /** The machines that have begun something which has not ended. */
     synchronized List<String> machines() {
         return List.copyOf(running.keySet());
+    }
+
+    /** The VM of each running task. */
+    synchronized Map<Integer, String> placement() {
+        Map<Integer, String> placement = new TreeMap<>();
+        running.forEach((machine, attempts) -> attempts.forEach(attempt -> placement.put(attempt.task(), machine)));
+        return placement;
     }
 
     synchronized int waiting() {

@@ -93,7 +93,7 @@ final class TaskFiles {
     /** Appends what a running attempt has written since the last call. */
     void fetchLogs(Fleet.Machine machine, Attempt attempt) throws IOException {
         for (String stream : STREAMS) {
-            if (TaskScript.spareBytes(folder.results()) > LOG_PIECE_BYTES) {
+            if (JobFolder.spareBytes(folder.results()) > LOG_PIECE_BYTES) {
                 Path log = log(attempt, stream);
                 int unused = machine.run(
                         script.log(attempt, stream, log.toFile().length(), LOG_PIECE_BYTES),
@@ -189,7 +189,7 @@ final class TaskFiles {
         List<Long> note = Stream.of(line.split(" ", -1)).map(Long::valueOf).toList();
         long bytes = note.get(0);
         if (bytes <= plan.outputBytesMax()) {
-            if (2 * bytes > TaskScript.spareBytes(folder.results())) {
+            if (2 * bytes > JobFolder.spareBytes(folder.results())) {
                 throw new TaskScript.KeepingException(new IOException(
                         "the disk of " + folder.results() + " has no room to unpack " + (bytes >> 20) + " MiB"));
             }
@@ -204,7 +204,7 @@ final class TaskFiles {
             return what + " has " + note.get(0) + " bytes, and --output-max allows " + plan.outputBytesMax();
         }
         try {
-            OutputArchive.unpack(archive, to, Math.min(plan.outputBytesMax(), TaskScript.spareBytes(folder.results())));
+            OutputArchive.unpack(archive, to, Math.min(plan.outputBytesMax(), JobFolder.spareBytes(folder.results())));
         } catch (IOException e) {
             return what + " is incomplete: " + FileTrouble.describe(e);
         }

@@ -64,6 +64,17 @@ public record TaskPlan(
         ownFolder |= !outputs.isEmpty() || !checkpoint.isEmpty();
     }
 
+    /** Parses {@code NAME=VALUE} pairs; the last value of a name counts. */
+    public static Map<String, String> variables(List<String> pairs) {
+        Map<String, String> variables = new TreeMap<>();
+        for (String pair : pairs) {
+            String[] parts = pair.split("=", 2);
+            require(parts.length == 2, "--env: write NAME=VALUE, not \"" + pair + "\"");
+            variables.put(parts[0], parts[1]);
+        }
+        return variables;
+    }
+
     private static void requireInside(String option, String path) {
         require(
                 path.matches("[^/~\\p{Cc}]\\P{Cc}*") && !("/" + path + "/").contains("/../"),

@@ -1,5 +1,7 @@
 package io.omerta.node.swarm;
 
+import static io.omerta.node.shell.ShellWord.quoted;
+
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,9 +23,6 @@ import java.util.regex.Pattern;
 final class TaskScript {
     private static final int HEADER_BYTES_MAX = 100;
 
-    /** A machine says itself how much it has, and a node that cannot write its journal has to stop. */
-    private static final long RESERVE_BYTES = 64 << 20;
-
     private static final String MARK = "omerta";
     private static final String REMOVED = "removed";
     private static final String KILLED = "killed";
@@ -42,7 +41,7 @@ final class TaskScript {
     TaskScript(JobOrder order) {
         this.order = order;
         this.folders = new FolderScript(order);
-        this.folder = "/tmp/.omerta-" + order.id();
+        this.folder = folder(order.id());
         this.earlierFolder = "/tmp/omerta-" + order.id();
     }
 
@@ -55,8 +54,8 @@ final class TaskScript {
         }
     }
 
-    static String quoted(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
+    static String folder(String job) {
+        return "/tmp/.omerta-" + job;
     }
 
     /**
@@ -191,11 +190,6 @@ final class TaskScript {
                 + bytesMax;
     }
 
-    /** How many bytes may still be written to a folder. */
-    static long spareBytes(Path folder) {
-        return Math.max(0, folder.toFile().getUsableSpace() - RESERVE_BYTES);
-    }
-
     /** Writes when an attempt began and ended, by the machine's clock: this node may have been away. */
     String times(Attempt attempt) {
         return "cat " + folder + "/" + attempt.name() + "/times 2>/dev/null\n";
@@ -256,7 +250,7 @@ final class TaskScript {
                             + ": its disk, which is its memory, may be full",
                     e);
         }
-        long spare = spareBytes(folder);
+        long spare = JobFolder.spareBytes(folder);
         if (outBytes > spare || errBytes > spare - Math.max(0, outBytes)) {
             throw new KeepingException(new IOException("task " + task + " has written "
                     + ((outBytes >> 20) + (errBytes >> 20)) + " MiB, and the disk of " + folder + " has "

@@ -52,7 +52,7 @@ final class Worker {
 
     void work() throws IOException {
         boolean usable = true;
-        while (usable && job.isWanted()) {
+        while (usable && job.wants(machine)) {
             String why = shared.silences().trouble(machine);
             if (!why.isEmpty()) { // before it takes a task, which would pay for it with a try
                 job.giveUp(machine, why);
@@ -74,7 +74,7 @@ final class Worker {
     private boolean finish(Attempt attempt) throws IOException {
         Progress progress = new Progress();
         int failures = 0;
-        while (job.isWanted()) {
+        while (job.wants(machine)) {
             String why = shared.silences().trouble(machine);
             if (!why.isEmpty() || failures >= Job.FAILURES_MAX) {
                 lose(attempt, why.isEmpty() ? "it does not do what it is told" : why);
@@ -98,7 +98,7 @@ final class Worker {
                     return false;
                 }
             } catch (IOException e) {
-                if (job.isWanted()
+                if (job.wants(machine)
                         && !machine.isSilent()
                         && shared.silences().trouble(machine).isEmpty()) {
                     failures++;
