@@ -11,26 +11,28 @@ import io.omerta.node.rent.RentingSteps;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Renting machines, for an agent. It gets at those that agents have rented, not at others of its owner; what it may spend, and
  * where its machines may go, its owner says and no argument changes.
  */
 public final class MachineTools {
-    private static final int MINUTES_MAX = 1_440;
+    private static final String DEFAULT_IMAGE = "small";
+    static final int MINUTES_MAX = 1_440;
     private static final int PORT_MAX = 65_535;
 
     private static final JsonMapper JSON = new JsonMapper();
 
     private final RentedMachines machines;
-    private final MachineWork work;
+    private final BackgroundCalls background = new BackgroundCalls();
     private final Spending spending;
     private final List<String> allow;
 
@@ -41,93 +43,108 @@ public final class MachineTools {
      */
     public MachineTools(RentedMachines machines, Path ledger, long limitMicros, List<String> allow) {
         this.machines = machines;
-        this.work = new MachineWork(machines);
+
         this.spending = new Spending(ledger, limitMicros, System::currentTimeMillis);
         this.allow = List.copyOf(allow);
     }
 
+    /** The tools that touch no file of this computer. */
     public List<AgentTool> tools() {
+        return Stream.concat(rentalTools().stream(), new GuestTools(machines, this, background).tools().stream())
+                .toList();
+    }
+
+    /** All tools, including file transfer and batch jobs, whose files stay in the folder {@code out}. */
+    List<AgentTool> tools(Path socket, Path out) {
+        ResultFiles files = new ResultFiles(out.toAbsolutePath().normalize());
+        JobTools jobs = new JobTools(socket, this, spending, files);
+        return Stream.of(tools(), new GuestTools(machines, this, background).transfers(files), jobs.tools())
+                .flatMap(List::stream)
+                .map(jobs::afterSettling)
+                .toList();
+    }
+
+    /** Cancels the background calls, which releases VMs that are still booting. */
+    void end() {
+        background.close();
+    }
+
+    private List<AgentTool> rentalTools() {
         return List.of(
                 new AgentTool(
                         "machine_offers",
-                        "Who rents out machines, at which price. Also says what you may still spend.",
+                        "Lists providers and their prices, and what you may still spend.",
                         true,
                         new ToolInput(),
                         (arguments, say) -> offers()),
                 new AgentTool(
-                        "machine_rent",
-                        "Rents a Linux machine and waits until it can be used, which may take a minute. It is deleted when its"
-                                + " time is over or you release it, with everything on it. Its provider can read its memory:"
-                                + " put no secrets there.",
-                        false,
-                        new ToolInput()
-                                .number("minutes", 1, MINUTES_MAX, "How long you need it at most.")
-                                .optionalText("image", "What it starts from; \"small\" if you say nothing.")
-                                .optionalNumber("cpus", 1, 256, "Processors; 1 if you say nothing.")
-                                .optionalNumber(
-                                        "memory_mib",
-                                        128,
-                                        1 << 20,
-                                        "Memory, which is its disk as well; 512 if you say nothing.")
-                                .optionalText(
-                                        "price_max",
-                                        "Most credits that an hour may cost, such as 2 or 0.25; 0 takes only a free one."),
-                        this::rent),
-                new AgentTool(
-                        "machine_run",
-                        "Runs a line of sh on a machine of yours, from the home folder, and gives its exit code and its output: of a"
-                                + " long one the beginning and the end. What it starts with & goes on, but is not heard any more.",
-                        false,
-                        machine()
-                                .text("command", "The line, such as: apt-get update && apt-get install -y jq")
-                                .optionalText("input", "What the command reads from its standard input.")
-                                .optionalNumber(
-                                        "seconds", 1, 86_400, "End it after this time; 600 if you say nothing."),
-                        (arguments, say) -> run(arguments)),
-                new AgentTool(
-                        "machine_read_file",
-                        "Reads a file of a machine, and gives it as \"text\", or as \"base64\" if it is none.",
+                        "machine_images",
+                        "Lists the images that a VM can boot. Only the node's owner can add one; \"small\" (BusyBox) is always available.",
                         true,
-                        machine().text("path", "Path on the machine."),
-                        (arguments, say) -> work.read(running(arguments), arguments.text("path"))),
-                new AgentTool(
-                        "machine_write_file",
-                        "Writes a file on a machine, and makes the folders that it is in.",
+                        new ToolInput(),
+                        (arguments, say) -> machines.images().toPrettyString()),
+                background.offer(new AgentTool(
+                        "machine_rent",
+                        "Rents a Linux VM and waits until it has booted, which may take minutes. It is deleted with its files when its time is over or you release it. Its provider can read its memory: put no secrets there.",
                         false,
-                        machine()
-                                .text("path", "Path on the machine.")
-                                .optionalText("text", "Its content.")
-                                .optionalText("base64", "Its content, if it is not text."),
-                        (arguments, say) -> write(arguments)),
+                        withSize(new ToolInput().number("minutes", 1, MINUTES_MAX, "How long you need it at most.")),
+                        this::rent)),
                 new AgentTool(
                         "machine_forward",
-                        "Lets a port of this computer, on 127.0.0.1, lead to one of a machine.",
+                        "Forwards a port on 127.0.0.1 of this computer to a port of a VM.",
                         false,
-                        machine().number("port", 1, PORT_MAX, "Port of the machine."),
+                        machine().number("port", 1, PORT_MAX, "Port of the VM."),
                         (arguments, say) -> forward(arguments)),
                 new AgentTool(
                         "machine_list",
-                        "The machines that you have, what they have cost, and what you may still spend.",
+                        "Lists your VMs, their cost, and what you may still spend.",
                         true,
                         new ToolInput(),
                         (arguments, say) -> list()),
-                new AgentTool(
+                background.offer(new AgentTool(
                         "machine_extend",
-                        "Adds time to a running machine of yours, at no higher price. Its files and programs stay. If \"renewing\" is"
-                                + " true in the answer, the provider has not agreed yet: see machine_list later.",
+                        "Adds time to your running VM, at no higher price. If \"renewing\" is true in the answer, the provider has not agreed yet: see machine_list later.",
                         false,
                         machine().number("minutes", 1, MINUTES_MAX, "How much time to add."),
-                        this::extend),
+                        this::extend)),
                 new AgentTool(
                         "machine_release",
-                        "Gives a machine back: it is deleted, and costs nothing more. Do it as soon as you can.",
+                        "Releases a VM: it is deleted and costs nothing more. Do this as soon as you can.",
                         false,
                         machine(),
                         (arguments, say) -> release(arguments)));
     }
 
-    private static ToolInput machine() {
-        return new ToolInput().text("machine", "Its id, as machine_rent has given it.");
+    static ToolInput machine() {
+        return new ToolInput().text("machine", "The VM's id, from machine_rent.");
+    }
+
+    /** Adds the arguments that {@link #wish} reads. */
+    static ToolInput withSize(ToolInput input) {
+        return input.optionalText("image", "A name from machine_images (default: small).")
+                .optionalNumber("cpus", 1, 256, "Processors (default: 1).")
+                .optionalNumber("memory_mib", 128, 1 << 20, "Memory, which also holds its files (default: 512).")
+                .optionalText("price_max", "Most credits per hour, such as 2 or 0.25; 0 takes only a free VM.");
+    }
+
+    Wish wish(ToolArguments arguments, long seconds) throws IOException {
+        String image = arguments.text("image", DEFAULT_IMAGE);
+        if (!image.equals(DEFAULT_IMAGE)) {
+            Set<String> names = new TreeSet<>(machines.images().findValuesAsText("name"));
+            names.add(DEFAULT_IMAGE);
+            if (!names.contains(image)) {
+                throw new ToolException("there is no image \"" + image
+                        + "\"; use one of these, or ask the node's owner to add it: " + String.join(", ", names));
+            }
+        }
+        return new Wish(
+                List.of(),
+                image,
+                new MachineSize((int) arguments.number("cpus", 1), arguments.number("memory_mib", 512) << 20),
+                seconds,
+                credits(arguments, "price_max"),
+                allow,
+                "");
     }
 
     private String offers() throws IOException {
@@ -136,7 +153,7 @@ public final class MachineTools {
         return answer.toPrettyString();
     }
 
-    private ObjectNode withMoney() throws IOException {
+    ObjectNode withMoney() throws IOException {
         return JSON.createObjectNode()
                 .put("credits_left", Amount.text(spending.leftMicros()))
                 .put("credits_in_24_hours", Amount.text(spending.limitMicros()));
@@ -145,14 +162,7 @@ public final class MachineTools {
     private String rent(ToolArguments arguments, Consumer<String> say) throws IOException {
         long seconds = arguments.number("minutes", 1) * 60;
         String reservation = "reserved " + UUID.randomUUID();
-        Wish asked = new Wish(
-                List.of(),
-                arguments.text("image", "small"),
-                new MachineSize((int) arguments.number("cpus", 1), arguments.number("memory_mib", 512) << 20),
-                seconds,
-                priceMax(arguments),
-                allow,
-                "");
+        Wish asked = wish(arguments, seconds);
         // No more is set aside than it may cost, so that something is left for other calls meanwhile.
         long priceMax = spending.leftMicros() == 0 ? 0 : machines.microsPerHourMax(asked);
         long microsPerHour = spending.reserve(reservation, seconds, priceMax);
@@ -184,7 +194,7 @@ public final class MachineTools {
     }
 
     private String extend(ToolArguments arguments, Consumer<String> say) throws IOException {
-        String id = running(arguments);
+        String id = running(arguments.text("machine"));
         long seconds = arguments.number("minutes", 1) * 60;
         long microsPerHour = Amount.micros(entry(id).path("credits_per_hour").asText());
         String reservation = spending.extend(id, seconds, microsPerHour);
@@ -216,11 +226,12 @@ public final class MachineTools {
         return !offers.isEmpty();
     }
 
-    private static long priceMax(ToolArguments arguments) {
+    /** An amount in micro-credits; no limit if the argument is missing. */
+    static long credits(ToolArguments arguments, String name) {
         try {
-            return arguments.has("price_max") ? Amount.micros(arguments.text("price_max")) : Long.MAX_VALUE;
+            return arguments.has(name) ? Amount.micros(arguments.text(name)) : Long.MAX_VALUE;
         } catch (IllegalArgumentException e) {
-            throw new ToolException("price_max: " + e.getMessage());
+            throw new ToolException(name + ": " + e.getMessage());
         }
     }
 
@@ -234,8 +245,7 @@ public final class MachineTools {
     }
 
     /** The machine that is meant, if agents may use it. */
-    private String mine(ToolArguments arguments) throws IOException {
-        String id = arguments.text("machine");
+    private String mine(String id) throws IOException {
         if (!spending.machines().contains(id)) {
             throw new ToolException("you have no machine \"" + id + "\"; machine_list shows those you have");
         }
@@ -243,44 +253,17 @@ public final class MachineTools {
     }
 
     /** The same, if it can be used still. */
-    private String running(ToolArguments arguments) throws IOException {
-        String id = mine(arguments);
-        String state = entry(id).path("state").asText();
+    String running(String id) throws IOException {
+        String state = entry(mine(id)).path("state").asText();
         if (!state.equals("running")) {
             throw new ToolException("machine " + id + " has been given back or has ended; rent another one");
         }
         return id;
     }
 
-    private String run(ToolArguments arguments) throws IOException, InterruptedException {
-        return work.run(
-                running(arguments),
-                arguments.text("command"),
-                arguments.text("input"),
-                arguments.number("seconds", 600));
-    }
-
-    private static byte[] content(ToolArguments arguments) {
-        if (arguments.has("text") == arguments.has("base64")) {
-            throw new ToolException("give either text or base64");
-        }
-        try {
-            return arguments.has("text")
-                    ? arguments.text("text").getBytes(StandardCharsets.UTF_8)
-                    : Base64.getDecoder().decode(arguments.text("base64").replaceAll("\\s", ""));
-        } catch (IllegalArgumentException e) {
-            throw new ToolException("base64: " + e.getMessage());
-        }
-    }
-
-    private String write(ToolArguments arguments) throws IOException, InterruptedException {
-        byte[] content = content(arguments);
-        return work.write(running(arguments), arguments.text("path"), content);
-    }
-
     private String forward(ToolArguments arguments) throws IOException {
         int machinePort = (int) arguments.number("port", 1);
-        int port = machines.forward(running(arguments), 0, machinePort);
+        int port = machines.forward(running(arguments.text("machine")), 0, machinePort);
         return "127.0.0.1:" + port + " leads to port " + machinePort + " of the machine";
     }
 
@@ -297,7 +280,7 @@ public final class MachineTools {
     }
 
     private String release(ToolArguments arguments) throws IOException {
-        String id = mine(arguments);
+        String id = mine(arguments.text("machine"));
         machines.release(id);
         spending.released(id);
         return "machine " + id + " is given back; you may still spend " + Amount.text(spending.leftMicros())

@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 public final class McpCommand implements Callable<Integer> {
     private static final String INSTRUCTIONS =
-            "Rents Linux machines of other people (machine_...), and simulates peer-to-peer networks, protocols and markets"
-                    + " (scenario_...). Machines cost money by the second: release each as soon as it has done its work.";
+            "Rents Linux VMs from other people (machine_...), runs batch jobs on them (swarm_...), and simulates peer-to-peer networks,"
+                    + " protocols and markets (scenario_...). VMs cost money by the second: release each as soon as its work is done.";
 
     private final Terminal terminal;
 
@@ -49,7 +49,10 @@ public final class McpCommand implements Callable<Integer> {
             description = "Destinations that their VMs may reach, as for \"omerta machine request\".")
     private List<String> allow = new ArrayList<>();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Folder for results (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Folder for results, uploads and downloads (default: ${DEFAULT-VALUE}).")
     private Path out = Path.of("out");
 
     @Option(
@@ -73,14 +76,18 @@ public final class McpCommand implements Callable<Integer> {
         }
         Confinement confinement = confinement();
         try (RentedMachines machines = new RentedMachines(node.folder().machineSocket())) {
-            List<AgentTool> tools = new ArrayList<>(new MachineTools(
-                            machines, node.folder().root().resolve("agents").resolve("spent.json"), limit, allow)
-                    .tools());
+            MachineTools rentals = new MachineTools(
+                    machines, node.folder().root().resolve("agents").resolve("spent.json"), limit, allow);
+            List<AgentTool> tools = new ArrayList<>(rentals.tools(node.folder().machineSocket(), out));
             tools.addAll(new ScenarioTools(new ChildProgram(confinement), out).tools());
             AgentServer server = new AgentServer(
                     BuildInfo.ofProcess().version(), INSTRUCTIONS, tools, System.in, terminal.out().stream());
-            EndHook end = EndHook.add(server::end);
+            EndHook end = EndHook.add(() -> {
+                server.end();
+                rentals.end();
+            });
             server.serve();
+            rentals.end();
             end.remove();
         }
         return CliExit.HELD.code();

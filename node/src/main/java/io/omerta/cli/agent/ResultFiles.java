@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -66,9 +67,37 @@ record ResultFiles(Path results) {
         return length;
     }
 
+    /** A file or folder that an agent may send to a VM. */
+    Path existing(String name) throws IOException {
+        return inResults(results.resolve(name));
+    }
+
+    /** A path that an agent may create. It replaces nothing, and no link leads it out of the results. */
+    Path fresh(String name) throws IOException {
+        if (!Files.isDirectory(results)) {
+            Files.createDirectories(results);
+        }
+        Path path = results.resolve(name).toAbsolutePath().normalize();
+        Path ancestor = path;
+        while (!Files.exists(ancestor, LinkOption.NOFOLLOW_LINKS)) {
+            ancestor = ancestor.resolveSibling("");
+        }
+        if (!isInside(ancestor)) {
+            throw new ToolException(name + " is not inside " + results);
+        }
+        if (ancestor.equals(path)) {
+            throw new ToolException(name + " already exists; give a new name");
+        }
+        return path;
+    }
+
+    private boolean isInside(Path path) throws IOException {
+        return Files.exists(path) && Files.exists(results) && path.toRealPath().startsWith(results.toRealPath());
+    }
+
     /** An agent that may read results is not to read everything else through them, nor to learn what there is. */
     private Path inResults(Path path) throws IOException {
-        if (!Files.exists(path) || !Files.exists(results) || !path.toRealPath().startsWith(results.toRealPath())) {
+        if (!isInside(path)) {
             throw new ToolException(path + " is none of the results in " + results
                     + "; result_read without \"file\" names those of a run");
         }

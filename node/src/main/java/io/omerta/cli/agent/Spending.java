@@ -13,9 +13,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * What agents have spent, and may spend: a limit for any 24 hours, which starting the server again does not renew. A machine
@@ -30,6 +32,11 @@ final class Spending {
 
     /** In the key of an extension, after the id of its VM. */
     private static final String EXTENSION = " extended ";
+
+    /** Starts the key of a job that may still spend. Such an entry never expires. */
+    private static final String OPEN_JOB = "open job ";
+
+    private static final String SETTLED_JOB = "job ";
 
     private final Path file;
     private final long limitMicros;
@@ -150,6 +157,56 @@ final class Spending {
                 entries.keySet().stream().map(Spending::machineOf).distinct().toList());
     }
 
+    /** Sets the spending limit of a job aside, under a key for {@link #jobStarted} or {@link #dropped}. */
+    void reserveSum(String key, long micros) throws IOException {
+        boolean unused = changed(entries -> {
+            long left = left(entries);
+            if (left == 0 || micros > left) {
+                throw new ToolException("agents may spend " + Amount.text(limitMicros) + " credits in 24 hours, and "
+                        + Amount.text(left)
+                        + " are left; lower the sum, or ask the owner of this node, who sets the limit with --spend");
+            }
+            entries.put(key, sum(micros));
+            return true;
+        });
+    }
+
+    private Entry sum(long micros) {
+        return new Entry(nowMillis.getAsLong(), HOUR_MILLIS, micros);
+    }
+
+    void jobStarted(String key, String job, long micros) throws IOException {
+        rented(key, OPEN_JOB + job, micros);
+    }
+
+    /** From now on a job counts for 24 hours with its cost or, if that is unknown, with its limit. */
+    void jobSettled(String job, OptionalLong micros) throws IOException {
+        boolean unused = changed(entries -> {
+            Entry open = entries.remove(OPEN_JOB + job);
+            if (open != null) {
+                entries.put(SETTLED_JOB + job, sum(micros.orElse(open.micros())));
+            }
+            return true;
+        });
+    }
+
+    List<String> openJobs() throws IOException {
+        return jobs(OPEN_JOB);
+    }
+
+    /** The jobs that agents have started and may use. */
+    List<String> jobs() throws IOException {
+        return jobs(OPEN_JOB, SETTLED_JOB);
+    }
+
+    private List<String> jobs(String... prefixes) throws IOException {
+        return changed(entries -> Stream.of(prefixes)
+                .flatMap(prefix -> entries.keySet().stream()
+                        .filter(key -> key.startsWith(prefix))
+                        .map(key -> key.substring(prefix.length())))
+                .toList());
+    }
+
     private long left(Map<String, Entry> entries) {
         return Math.max(
                 0,
@@ -177,7 +234,10 @@ final class Spending {
                     : new TreeMap<>();
             Map<String, Entry> before = new TreeMap<>(entries);
             long now = nowMillis.getAsLong();
-            entries.values().removeIf(entry -> now - entry.sinceMillis() > Math.max(SPAN.toMillis(), entry.millis()));
+            entries.entrySet()
+                    .removeIf(each -> !each.getKey().startsWith(OPEN_JOB)
+                            && now - each.getValue().sinceMillis()
+                                    > Math.max(SPAN.toMillis(), each.getValue().millis()));
             T result = change.apply(entries);
             if (!entries.equals(before)) {
                 Path draft = file.resolveSibling(file.getFileName() + ".draft");

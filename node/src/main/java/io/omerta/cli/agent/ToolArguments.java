@@ -26,4 +26,8 @@ public record ToolArguments(Map<String, Object> values) {
     public long number(String name, long otherwise) {
         return values.get(name) instanceof Number number ? number.longValue() : otherwise;
     }
+
+    public boolean flag(String name) {
+        return Boolean.TRUE.equals(values.get(name));
+    }
 }

@@ -12,6 +12,9 @@ import io.modelcontextprotocol.modern.server.McpRequestContext;
 import io.modelcontextprotocol.modern.server.feature.McpAsyncTool;
 import io.modelcontextprotocol.modern.server.feature.McpAsyncToolRepository;
 import io.modelcontextprotocol.modern.server.feature.ToolsPage;
+import io.omerta.node.file.FileTrouble;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +28,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Carries out the calls of tools, each on a thread of its own, which is interrupted if the call is cancelled. */
@@ -33,6 +38,9 @@ final class ToolCalls implements McpAsyncToolRepository {
 
     /** As long as cancelled calls may take to clean up when the server ends. */
     private static final int PATIENCE_SECONDS = 10;
+
+    /** Hosts give up on a call that reports no progress. */
+    private static final int HEARTBEAT_SECONDS = 5;
 
     private final List<AgentTool> tools;
     private final ExecutorService threads =
@@ -71,12 +79,21 @@ final class ToolCalls implements McpAsyncToolRepository {
         AtomicInteger lines = new AtomicInteger();
         Consumer<String> say = line -> {
             if (!cancelled.get()) {
-                host.progress(lines.incrementAndGet(), null, line).subscribe();
+                synchronized (lines) { // progress must increase
+                    host.progress(lines.incrementAndGet(), null, line).subscribe();
+                }
             }
         };
         return Mono.create(answer -> {
             try {
-                Future<?> call = threads.submit(() -> answer.success(call(tool, arguments, say)));
+                Future<?> call = threads.submit(() -> {
+                    Disposable heartbeat = Flux.interval(Duration.ofSeconds(HEARTBEAT_SECONDS))
+                            .subscribe(beat ->
+                                    say.accept(tool.name() + " has run for " + (beat + 1) * HEARTBEAT_SECONDS + " s"));
+                    CallToolResult result = call(tool, arguments, say);
+                    heartbeat.dispose();
+                    answer.success(result);
+                });
                 answer.onCancel(() -> {
                     cancelled.set(true);
                     call.cancel(true);
@@ -90,6 +107,8 @@ final class ToolCalls implements McpAsyncToolRepository {
     private static CallToolResult call(AgentTool tool, ToolArguments arguments, Consumer<String> say) {
         try {
             return result(tool.action().run(arguments, say), false);
+        } catch (FileSystemException e) {
+            return result(FileTrouble.describe(e), true);
         } catch (Throwable e) { // whatever it is, the agent is to know, and the server goes on
             return result(e.getMessage() == null ? e.toString() : e.getMessage(), true);
         }

@@ -24,6 +24,10 @@ public final class ToolInput {
         return add(name, description, Map.of("type", "array", "items", Map.of("type", "string")));
     }
 
+    public ToolInput optionalFlag(String name, String description) {
+        return add(name, description, Map.of("type", "boolean"));
+    }
+
     /** A whole number that must be given. */
     public ToolInput number(String name, long min, long max, String description) {
         required.add(name);

@@ -11,6 +11,8 @@ import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.wallet.Amount;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +43,8 @@ class MachineToolsTest {
     }
 
     private String call(String name, Map<String, Object> arguments) throws Exception {
-        return Tools.action(tools.tools(), name).run(new ToolArguments(arguments), line -> {});
+        return Tools.action(tools.tools(folder.resolve("desk"), folder.resolve("out")), name)
+                .run(new ToolArguments(arguments), line -> {});
     }
 
     private JsonNode json(String name, Map<String, Object> arguments) throws Exception {
@@ -110,10 +113,8 @@ class MachineToolsTest {
     @Test
     void aFileInBase64IsToldFromATextThatLooksSo() throws Exception {
         JsonMapper json = new JsonMapper();
-        assertEquals(json.readTree("{\"base64\": \"/w==\"}"), json.readTree(MachineWork.content(new byte[] {-1})));
-        assertEquals(
-                json.readTree("{\"text\": \"/w==\"}"),
-                json.readTree(MachineWork.content(new byte[] {'/', 'w', '=', '='})));
+        assertEquals(json.readTree("{\"base64\": \"/w==\"}"), MachineWork.content(new byte[] {-1}));
+        assertEquals(json.readTree("{\"text\": \"/w==\"}"), MachineWork.content(new byte[] {'/', 'w', '=', '='}));
     }
 
     @Test
@@ -138,5 +139,64 @@ class MachineToolsTest {
         long left = Amount.micros(
                 json("machine_offers", Map.of()).path("credits_left").asText());
         assertTrue(left < 10 * Credits.MICROS && left > 9.9 * Credits.MICROS, "" + left);
+    }
+
+    @Test
+    void jobsShareTheLimitAndTheEgressRulesOfVms() throws Exception {
+        Map<String, Object> job = Map.of("command", "true", "sum", "6", "background", true);
+        node.refuse("no offers");
+        assertThrows(IOException.class, () -> call("swarm_run", job));
+        node.refuse("");
+        assertEquals("4", json("swarm_run", job).path("credits_left").asText());
+        assertEquals(
+                6 * Credits.MICROS, node.last("swarm_submit").path("micros_max").asLong());
+        assertEquals(
+                "local:8080", node.last("swarm_submit").at("/machine/allow/0").asText());
+        assertRefused("4 are left", "swarm_run", job);
+        assertRefused("you have no job", "swarm_end", Map.of("job", "job"));
+        assertEquals(
+                "9.5",
+                json("swarm_end", Map.of("job", "job1")).path("credits_left").asText());
+    }
+
+    @Test
+    void aCancelledCallEndsItsJob() {
+        Thread.currentThread().interrupt();
+        assertThrows(Exception.class, () -> call("swarm_run", Map.of("command", "true", "sum", "1")));
+        assertEquals("job1", node.last("swarm_end").path("id").asText());
+    }
+
+    private void assertRefused(String reason, String tool, Map<String, Object> arguments) {
+        String message =
+                assertThrows(Exception.class, () -> call(tool, arguments)).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    @Test
+    void transfersAndInputsStayInTheResultsFolder() throws Exception {
+        Path secret = Files.writeString(folder.resolve("secret"), "");
+        Path out = Files.createDirectory(folder.resolve("out"));
+        Files.createSymbolicLink(out.resolve("link"), folder);
+        for (String local : List.of("../secret", "link/secret", secret.toString())) {
+            assertRefused("none of the results", "machine_upload", Map.of("local", local));
+            assertRefused("not inside", "machine_download", Map.of("local", local + "2"));
+            assertRefused(
+                    "none of the results",
+                    "swarm_run",
+                    Map.of("command", "true", "sum", "1", "inputs", List.of(local)));
+        }
+        assertRefused("leads out", "swarm_run", Map.of("command", "true", "sum", "1", "inputs", List.of(".")));
+        assertRefused("already exists", "machine_download", Map.of("local", "."));
+    }
+
+    @Test
+    void aHandleGivesTheErrorOfItsCallAndOpensNoVmOfTheOwner() throws Exception {
+        node.refuse("no offers");
+        String handle = json("machine_rent", Map.of("minutes", 5, "background", true))
+                .path("handle")
+                .asText();
+        assertRefused("no offers", "machine_output", Map.of("handle", handle, "wait_seconds", 60));
+        assertRefused(
+                "you have no machine", "machine_kill", Map.of("handle", node.rentedByHand() + "-" + "0".repeat(16)));
     }
 }

@@ -97,7 +97,7 @@ class McpCommandTest {
     @Test
     void everyToolSaysWhatItDoesAndTakes() {
         List<Tool> tools = client.listTools().tools();
-        assertEquals(14, tools.size());
+        assertEquals(22, tools.size());
         for (Tool tool : tools) {
             assertTrue(tool.description().length() > 20, tool.name());
             assertEquals("object", tool.inputSchema().get("type"), tool.name());
@@ -243,5 +243,12 @@ class McpCommandTest {
     @Test
     void anAgentMaySpendNothingUnlessItsOwnerSaysSo() {
         assertTrue(text(call("machine_rent", Map.of("minutes", 5))).contains("agents may spend 0 credits in 24 hours"));
+    }
+
+    @Test
+    void aStoppedNodeIsNamedWithTheCommandThatStartsIt() {
+        for (String tool : List.of("machine_list", "machine_offers", "machine_images")) {
+            assertRefused("omerta node start", call(tool, Map.of()));
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,5 +101,17 @@ class SpendingTest {
         long unused = spending.reserve("machine", 48 * HOUR_SECONDS, Credits.MICROS / 10);
         now += Duration.ofHours(30).toMillis();
         assertEquals(List.of("machine"), spending.machines());
+    }
+
+    @Test
+    void aJobCountsWithItsSumHoweverLongItRunsAndThenForADayWithItsCost() throws IOException {
+        spending.reserveSum("key", 8 * Credits.MICROS);
+        spending.jobStarted("key", "abc", 8 * Credits.MICROS);
+        now += Duration.ofDays(3).toMillis();
+        assertEquals(2 * Credits.MICROS, spending.leftMicros());
+        spending.jobSettled("abc", OptionalLong.of(Credits.MICROS));
+        assertEquals(9 * Credits.MICROS, spending.leftMicros());
+        now += Spending.SPAN.toMillis() + 1;
+        assertEquals(10 * Credits.MICROS, spending.leftMicros());
     }
 }

@@ -74,7 +74,12 @@ final class StandInDesk implements AutoCloseable {
         while (server.isOpen()) {
             try (SocketChannel channel = server.accept()) {
                 BufferedReader in = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
-                JsonNode command = JSON.readTree(in.readLine());
+                String request = in.readLine();
+                if (request == null) {
+                    continue;
+                }
+                JsonNode command = JSON.readTree(request);
+
                 asked.put(command.path("command").asText(), command);
                 if (booting && command.path("command").asText().equals("request")) {
                     String line = "{\"say\":\"locked; the machine " + rentedByHand() + " boots\"}\n";
@@ -107,6 +112,15 @@ final class StandInDesk implements AutoCloseable {
                     return done.put("error", refusal);
                 }
                 done.put("renewing", false);
+            }
+            case "swarm_submit", "swarm_view", "swarm_end" -> {
+                if (!refusal.isEmpty()) {
+                    return done.put("error", refusal);
+                }
+                done.put("id", "job1")
+                        .put("state", asked.containsKey("swarm_end") ? "ended" : "running")
+                        .put("credits", "0.5")
+                        .put("settled", true);
             }
             case "release" -> machines.remove(command.path("id").asText());
             default -> done.putArray("offers");

@@ -1,0 +1,193 @@
+package io.omerta.cli.agent;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.rent.GuestCommand;
+import io.omerta.node.rent.GuestFiles;
+import io.omerta.node.rent.RentedMachines;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The tools for commands and files on an agent's VMs. */
+final class GuestTools {
+    /** Names the VM and the command, so it stays valid when the server restarts. */
+    private static final Pattern COMMAND_HANDLE = Pattern.compile("([0-9a-f]+)-([0-9a-f]{16})");
+
+    private static final long OFFSET_MAX = 1L << 50;
+
+    private final RentedMachines machines;
+    private final MachineTools rentals;
+    private final BackgroundCalls background;
+    private final MachineWork work;
+
+    GuestTools(RentedMachines machines, MachineTools rentals, BackgroundCalls background) {
+        this.machines = machines;
+        this.rentals = rentals;
+        this.background = background;
+        this.work = new MachineWork(machines);
+    }
+
+    List<AgentTool> tools() {
+        return List.of(
+                new AgentTool(
+                        "machine_run",
+                        "Runs a line of sh on your VM. Returns the exit code and the output, of long output only the start and the end. Use background for commands that take over a minute.",
+                        false,
+                        MachineTools.machine()
+                                .text("command", "The line, such as: apt-get update && apt-get install -y jq")
+                                .optionalText("input", "Standard input of the command.")
+                                .optionalNumber(
+                                        "seconds",
+                                        1,
+                                        86_400,
+                                        "Kill it after this time, with exit code 137 (default: 600; no limit in the background).")
+                                .optionalFlag(BackgroundCalls.ARGUMENT, BackgroundCalls.DESCRIPTION),
+                        (arguments, say) -> run(arguments)),
+                new AgentTool(
+                        "machine_output",
+                        "Reports on a background call. For a command it returns up to 40,000 bytes of each stream, and the exit code once it has ended. For other calls it returns their result.",
+                        true,
+                        handle().optionalNumber(
+                                        "offset", 0, OFFSET_MAX, "The next_offset of the last answer (default: 0).")
+                                .optionalNumber(
+                                        "error_offset",
+                                        0,
+                                        OFFSET_MAX,
+                                        "The next_error_offset of the last answer (default: 0).")
+                                .optionalNumber("wait_seconds", 0, 3_600, "Wait this long for the end (default: 0)."),
+                        (arguments, say) -> output(arguments)),
+                new AgentTool(
+                        "machine_kill",
+                        "Cancels a background call. A command is killed with its child processes, and its output stays readable.",
+                        false,
+                        handle(),
+                        (arguments, say) -> kill(arguments.text("handle"))),
+                new AgentTool(
+                        "machine_read_file",
+                        "Reads a piece of a file on a VM, as \"text\" or, if it is not UTF-8, \"base64\". The answer has next_offset if more follows. Use machine_download for large files.",
+                        true,
+                        file().optionalNumber("offset", 0, OFFSET_MAX, "First byte (default: 0).")
+                                .optionalNumber("length", 4, 4 << 20, "Most bytes to read (default: 40000)."),
+                        (arguments, say) -> work.read(
+                                running(arguments), arguments.text("path"), arguments.number("offset", 0), (int)
+                                        arguments.number("length", MachineWork.OUTPUT_BYTES_MAX))),
+                new AgentTool(
+                        "machine_write_file",
+                        "Writes a file on a VM, and creates its parent folders.",
+                        false,
+                        file().optionalText("text", "Its content.")
+                                .optionalText("base64", "Its content, if it is not text."),
+                        (arguments, say) -> write(arguments)));
+    }
+
+    /** The tools that copy between a VM and the results folder. */
+    List<AgentTool> transfers(ResultFiles out) {
+        return List.of(
+                background.offer(new AgentTool(
+                        "machine_upload",
+                        "Copies a file or folder from this computer to a VM, without passing it through your context.",
+                        false,
+                        file().text("local", "Existing path inside " + out.results() + "."),
+                        (arguments, say) -> {
+                            Path local = out.existing(arguments.text("local"));
+                            return copied(
+                                    local,
+                                    new GuestFiles(machines, running(arguments))
+                                            .upload(local, arguments.text("path"), List.of()));
+                        })),
+                background.offer(new AgentTool(
+                        "machine_download",
+                        "Copies a file or folder from a VM to this computer, without passing it through your context.",
+                        false,
+                        file().text("local", "New path inside " + out.results() + ".")
+                                .optionalNumber("mib_max", 1, 1 << 20, "Size limit in MiB (default: 1024)."),
+                        (arguments, say) -> {
+                            Path local = out.fresh(arguments.text("local"));
+                            return copied(
+                                    local,
+                                    new GuestFiles(machines, running(arguments))
+                                            .download(
+                                                    arguments.text("path"),
+                                                    local,
+                                                    arguments.number("mib_max", 1_024) << 20));
+                        })));
+    }
+
+    private static String copied(Path local, long bytes) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("local", local.toString())
+                .put("bytes", bytes)
+                .toPrettyString();
+    }
+
+    private static ToolInput file() {
+        return MachineTools.machine().text("path", "Path on the VM.");
+    }
+
+    private static ToolInput handle() {
+        return new ToolInput().text("handle", "From a call with background: true.");
+    }
+
+    private String running(ToolArguments arguments) throws IOException {
+        return rentals.running(arguments.text("machine"));
+    }
+
+    private String run(ToolArguments arguments) throws IOException, InterruptedException {
+        String id = running(arguments);
+        if (!arguments.flag(BackgroundCalls.ARGUMENT)) {
+            return work.run(id, arguments.text("command"), arguments.text("input"), arguments.number("seconds", 600));
+        }
+        String name = GuestCommand.newName();
+        new GuestCommand(machines, id, name)
+                .start(
+                        arguments.text("command"),
+                        arguments.text("input").getBytes(StandardCharsets.UTF_8),
+                        arguments.number("seconds", 0));
+        return BackgroundCalls.started(id + "-" + name);
+    }
+
+    private GuestCommand command(Matcher handle) throws IOException {
+        return new GuestCommand(machines, rentals.running(handle.group(1)), handle.group(2));
+    }
+
+    private String output(ToolArguments arguments) throws Exception {
+        Matcher handle = COMMAND_HANDLE.matcher(arguments.text("handle"));
+        return handle.matches()
+                ? work.output(handle.group(1), command(handle), arguments)
+                : background.await(arguments.text("handle"), arguments.number("wait_seconds", 0));
+    }
+
+    private String kill(String text) throws Exception {
+        Matcher handle = COMMAND_HANDLE.matcher(text);
+        return handle.matches()
+                ? JsonNodeFactory.instance
+                        .objectNode()
+                        .put("running", false)
+                        .put("exit_code", command(handle).kill())
+                        .toPrettyString()
+                : background.cancel(text);
+    }
+
+    private static byte[] content(ToolArguments arguments) {
+        if (arguments.has("text") == arguments.has("base64")) {
+            throw new ToolException("give either text or base64");
+        }
+        try {
+            return arguments.has("text")
+                    ? arguments.text("text").getBytes(StandardCharsets.UTF_8)
+                    : Base64.getDecoder().decode(arguments.text("base64").replaceAll("\\s", ""));
+        } catch (IllegalArgumentException e) {
+            throw new ToolException("base64: " + e.getMessage());
+        }
+    }
+
+    private String write(ToolArguments arguments) throws IOException, InterruptedException {
+        byte[] content = content(arguments);
+        return work.write(running(arguments), arguments.text("path"), content);
+    }
+}

@@ -1,0 +1,250 @@
+package io.omerta.cli.agent;
+
+import static io.omerta.cli.swarm.ResultFiles.copyAll;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.GuestCommand;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.Uninterrupted;
+import io.omerta.node.swarm.InputArchive;
+import io.omerta.node.swarm.JobFolder;
+import io.omerta.node.swarm.JobOrder;
+import io.omerta.node.swarm.TaskPlan;
+import io.omerta.node.wallet.Amount;
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Batch jobs for an agent. A job's whole sum counts against the spending limit until its receipts are final. */
+final class JobTools {
+    private static final int TRIES = 3;
+    private static final int LISTED_MAX = 20;
+    private static final long POLL_MILLIS = 1_000;
+
+    private final Path socket;
+    private final MachineTools rentals;
+    private final Spending spending;
+    private final ResultFiles out;
+
+    JobTools(Path socket, MachineTools rentals, Spending spending, ResultFiles out) {
+        this.socket = socket;
+        this.rentals = rentals;
+        this.spending = spending;
+        this.out = out;
+    }
+
+    List<AgentTool> tools() {
+        return List.of(
+                new AgentTool(
+                        "swarm_run",
+                        "Runs a batch job: one command many times, on VMs that it rents, replaces and releases itself. Read TASK.out, TASK.err and the files in TASK/ with result_read, giving the answer's \"results\" as the run.",
+                        false,
+                        MachineTools.withSize(new ToolInput()
+                                .text("command", "A line of sh. $OMERTA_TASK is the task's number, from 0.")
+                                .text(
+                                        "sum",
+                                        "Most credits that the job may cost, such as 2 or 0.5; 0 takes only free VMs.")
+                                .optionalNumber(
+                                        "count",
+                                        1,
+                                        JobOrder.COUNT_MAX,
+                                        "Number of tasks (default: 1, or one for each of args).")
+                                .optionalTexts(
+                                        "args",
+                                        "One for each task: its $OMERTA_ARG, and its last argument unless the command names that variable.")
+                                .optionalTexts(
+                                        "inputs", "Files or folders inside " + out.results() + " that each task gets.")
+                                .optionalTexts(
+                                        "outputs", "Patterns of files to fetch from each task, such as out/*.csv.")
+                                .optionalTexts("env", "Variables, each as NAME=VALUE.")
+                                .optionalText("setup", "A line of sh that runs once on each VM.")
+                                .optionalText(
+                                        "checkpoint",
+                                        "A folder of the task that is restored if it restarts on another VM.")
+                                .optionalNumber(
+                                        "task_seconds", 1, 86_400, "Kill a task after this time (default: 3600).")
+                                .optionalNumber("machines", 1, 200, "Most VMs at once (default: 4).")
+                                .optionalNumber(
+                                        "minutes",
+                                        1,
+                                        MachineTools.MINUTES_MAX,
+                                        "Rent and renew VMs in steps of this length, which the sum must cover (default: 15).")
+                                .optionalFlag(
+                                        BackgroundCalls.ARGUMENT, "Return the job's id at once, for swarm_status.")),
+                        this::run),
+                new AgentTool(
+                        "swarm_status",
+                        "Reports a job's progress and cost, and fetches its results once it is over. Without a job, lists your jobs.",
+                        true,
+                        new ToolInput()
+                                .optionalText("job", "Its id, from swarm_run.")
+                                .optionalNumber("wait_seconds", 0, 3_600, "Wait this long for its end (default: 0)."),
+                        (arguments, say) -> arguments.has("job")
+                                ? follow(mine(arguments), arguments.number("wait_seconds", 0), say)
+                                : rentals.withMoney()
+                                        .putPOJO("jobs", spending.jobs())
+                                        .toPrettyString()),
+                new AgentTool(
+                        "swarm_end",
+                        "Ends a job, releases its VMs and fetches the results so far.",
+                        false,
+                        new ToolInput().text("job", "Its id, from swarm_run."),
+                        (arguments, say) -> report(ask("swarm_end", mine(arguments)))));
+    }
+
+    /** Lets a tool see the money that finished jobs have left over. */
+    AgentTool afterSettling(AgentTool tool) {
+        return new AgentTool(tool.name(), tool.description(), tool.readOnly(), tool.input(), (arguments, say) -> {
+            for (String job : spending.openJobs()) {
+                try {
+                    settle(ask("swarm_view", job));
+                } catch (RentException forgotten) {
+                    spending.jobSettled(job, OptionalLong.empty());
+                }
+            }
+            return tool.action().run(arguments, say);
+        });
+    }
+
+    private void settle(JsonNode view) throws IOException {
+        if (isOver(view)
+                && view.path("settled").asBoolean()
+                && view.path("machines_coming").asInt() == 0) {
+            spending.jobSettled(
+                    view.path("id").asText(),
+                    OptionalLong.of(Amount.micros(view.path("credits").asText())));
+        }
+    }
+
+    private static boolean isOver(JsonNode view) {
+        return !view.path("state").asText().equals("running");
+    }
+
+    private JsonNode ask(String command, String job) throws IOException {
+        return DeskClient.ask(socket, DeskClient.command(command).put("id", job));
+    }
+
+    private String mine(ToolArguments arguments) throws IOException {
+        String job = arguments.text("job");
+        if (!spending.jobs().contains(job)) {
+            throw new ToolException("you have no job \"" + job + "\"; swarm_status without a job lists yours");
+        }
+        return job;
+    }
+
+    private String run(ToolArguments arguments, Consumer<String> say) throws IOException, InterruptedException {
+        Uninterrupted<String> submission = new Uninterrupted<>(() -> submit(arguments));
+        try {
+            return follow(submission.await(), arguments.flag(BackgroundCalls.ARGUMENT) ? 0 : Long.MAX_VALUE, say);
+        } catch (InterruptedException | ClosedByInterruptException cancelled) {
+            boolean unused = Thread.interrupted();
+            settle(ask("swarm_end", submission.await()));
+            throw cancelled;
+        }
+    }
+
+    private String submit(ToolArguments arguments) throws IOException {
+        long micros = MachineTools.credits(arguments, "sum");
+        ObjectNode order = DeskClient.command("swarm_submit")
+                .put("line", arguments.text("command"))
+                .put(
+                        "count",
+                        arguments.number(
+                                "count", Math.max(1, arguments.texts("args").size())))
+                .put("machines", arguments.number("machines", 4))
+                .put("tries", TRIES)
+                .put("micros_max", micros);
+        order.set("plan", plan(arguments).toJson());
+        order.set("machine", DeskClient.request(rentals.wish(arguments, arguments.number("minutes", 15) * 60)));
+        String name = GuestCommand.newName();
+        String reservation = "reserved " + name;
+        Path archive = socket.resolveSibling("inputs" + name + ".draft").toAbsolutePath();
+        try (DeskClient node = DeskClient.open(socket)) {
+            if (!arguments.texts("inputs").isEmpty()) {
+                pack(arguments.texts("inputs"), archive);
+                order.put("inputs", archive.toString());
+            }
+            spending.reserveSum(reservation, micros);
+            String job = node.ask(order, line -> {}).path("id").asText();
+            spending.jobStarted(reservation, job, micros);
+            return job;
+        } catch (RentException refused) {
+            spending.dropped(reservation); // not after a broken connection: the job may have started
+            throw refused;
+        } finally {
+            Files.deleteIfExists(archive);
+        }
+    }
+
+    private void pack(List<String> inputs, Path archive) throws IOException {
+        for (String input : inputs) {
+            Path unused =
+                    out.existing(out.results().resolve(input).normalize().toString()); // as the archive resolves it
+        }
+        InputArchive.write(archive, out.results(), inputs, List.of(), List.of());
+    }
+
+    private static TaskPlan plan(ToolArguments arguments) {
+        return new TaskPlan(
+                true,
+                arguments.texts("outputs"),
+                TaskPlan.NONE.outputBytesMax(),
+                TaskPlan.variables(arguments.texts("env")),
+                arguments.text("setup"),
+                arguments.texts("args"),
+                arguments.text("checkpoint"),
+                TaskPlan.NONE.checkpointSeconds(),
+                arguments.number("task_seconds", 3_600));
+    }
+
+    private String follow(String job, long seconds, Consumer<String> say) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        String said = "";
+        JsonNode view = ask("swarm_view", job);
+        while (!isOver(view) && System.nanoTime() - began < TimeUnit.SECONDS.toNanos(seconds)) {
+            String progress = "job " + job + ": " + view.path("ends").size() + " of " + view.path("tasks")
+                    + " tasks done. " + view.path("waiting_for").asText();
+            if (!progress.equals(said)) {
+                say.accept(progress.strip());
+                said = progress;
+            }
+            Thread.sleep(POLL_MILLIS);
+            view = ask("swarm_view", job);
+        }
+        return report(view);
+    }
+
+    private synchronized String report(JsonNode view) throws IOException {
+        settle(view);
+        String job = view.path("id").asText();
+        ObjectNode answer = rentals.withMoney().put("job", job);
+        Stream.of("state", "tasks", "running", "machines", "waiting_for", "credits", "settled")
+                .forEach(key -> answer.set(key, view.get(key)));
+        List<JsonNode> failed = view.path("ends")
+                .valueStream()
+                .filter(end -> end.path("exit_code").asInt() != 0
+                        || !end.path("problem").asText().isEmpty())
+                .toList();
+        answer.put("succeeded", view.path("ends").size() - failed.size()).put("failed", failed.size());
+        failed.stream().limit(LISTED_MAX).forEach(answer.putArray("first_failures")::add);
+        JsonNode events = view.path("lines");
+        events.valueStream().skip(Math.max(0, events.size() - LISTED_MAX)).forEach(answer.putArray("last_events")::add);
+        if (isOver(view)) {
+            Path folder = out.results().resolve("job-" + job);
+            copyAll(
+                    new JobFolder(Path.of(view.path("results").asText())),
+                    view.path("tasks").asInt(),
+                    folder);
+            answer.put("results", folder.toString());
+        }
+        return answer.toPrettyString();
+    }
+}
