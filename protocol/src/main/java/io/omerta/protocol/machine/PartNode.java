@@ -24,11 +24,9 @@ abstract class PartNode extends Node {
 
     static final class Field extends PartNode {
         private final int place;
-        private final boolean isSignature;
 
-        Field(Node target, int place, boolean isSignature, Span span) {
+        Field(Node target, int place, Span span) {
             super(target, span);
-            this.isSignature = isSignature;
             this.place = place;
         }
 

@@ -92,8 +92,7 @@ final class TermCompiler {
             return new NameNode.Instances(place(instances.actor().name()), instances.span());
         }
         if (term instanceof Term.FieldOf field) {
-            return new PartNode.Field(
-                    compile(field.target()), field.field(), field.type() == Type.Scalar.SIGNATURE, field.span());
+            return new PartNode.Field(compile(field.target()), field.field(), field.span());
         }
         if (term instanceof Term.ElementOf element) {
             Node target = compile(element.target());
