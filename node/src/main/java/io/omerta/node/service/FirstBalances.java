@@ -67,7 +67,7 @@ final class FirstBalances {
     }
 
     private static Seen seen(Peer peer, NetworkTerms terms) {
-        SortedMap<PeerId, Long> changes = peer.settledIncomes().holdingsMicros();
+        SortedMap<PeerId, Long> changes = peer.v1().settledIncomes().holdingsMicros();
         terms.grantsMicros().forEach((account, micros) -> changes.merge(account, -micros, Long::sum));
         List<PeerId> absent = changes.keySet().stream()
                 .filter(account -> !account.equals(peer.chain().owner()) && peer.knows(account) < 0)
@@ -76,7 +76,7 @@ final class FirstBalances {
         return new Seen(
                 changes,
                 absent,
-                List.copyOf(peer.settledIncomes().openEscrows().values()),
+                List.copyOf(peer.v1().settledIncomes().openEscrows().values()),
                 peer.money().orElseThrow().books().nowSeconds());
     }
 }

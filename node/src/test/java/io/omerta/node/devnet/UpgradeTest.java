@@ -80,8 +80,9 @@ class UpgradeTest {
             assertEquals(GRANT + paid, income);
             assertEquals(
                     income,
-                    Owners.look(network.members.get(PROVIDER), peer -> peer.settledIncomes()
-                                    .holdingsMicros())
+                    Owners.look(
+                                    network.members.get(PROVIDER),
+                                    peer -> peer.v1().settledIncomes().holdingsMicros())
                             .get(provider));
 
             lock(network, owners, (byte) 2);

@@ -55,12 +55,10 @@ final class ChainGossip {
     void expire(long timer, PeerTurn turn) {
         if (timer == KEEPALIVE_TIMER) {
             sendKeepalives(turn);
-            parts.makings
-                    .due(turn.nowMillis(), parts.beacons)
-                    .ifPresent(command -> parts.sessions.on(turn.nowNanos, command.toInput(), turn.ofSessions()));
+            parts.versions.forEach(version -> version.onKeepalive(turn));
             turn.startTimer(KEEPALIVE_TIMER, limits.keepaliveMillis());
         } else if (timer == COMPARISON_TIMER) {
-            parts.incomes.advance(turn.nowMillis());
+            parts.versions.forEach(version -> version.onComparison(turn));
             parts.gossip.on(turn.nowMillis(), new GossipInput.ComparisonDue(), turn);
             parts.following.neighbours().forEach(neighbour -> parts.following.follow(neighbour, turn));
             turn.startTimer(COMPARISON_TIMER, limits.comparisonMillis());

@@ -1,7 +1,6 @@
 package io.omerta.protocol.peer;
 
 import io.omerta.protocol.account.PeerKnowledge;
-import io.omerta.protocol.account.SettledIncomes;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.chain.SignedHeader;
@@ -12,7 +11,6 @@ import io.omerta.protocol.health.BeaconPort;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
-import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
@@ -159,7 +157,7 @@ public final class Peer implements Machine {
 
     /** The money of version 2, if this peer has any. */
     public Optional<MoneyNode> money() {
-        return Optional.ofNullable(parts.money).map(MoneyPart::node);
+        return Optional.ofNullable(parts.v2).map(ProtocolV2::node);
     }
 
     /** Whether both ends of the link to a neighbour have offered a feature. */
@@ -175,21 +173,21 @@ public final class Peer implements Machine {
 
     /** The beacon of an epoch that this peer follows. */
     public Optional<Beacon> beacon(long epoch) {
-        return parts.beacons.of(epoch);
+        return parts.v1.beacon(epoch);
     }
 
     public PeerKnowledge knowledge() {
-        return parts.knowledge;
+        return parts.v1.knowledge();
     }
 
     /** What a peer was ever given or paid in version 1, as far as known, in micro-credits; nothing if he is proved a liar. */
     public long incomeMicros(PeerId peer) {
-        return parts.incomesOfTheHonest.micros(peer);
+        return parts.v1.incomeMicros(peer);
     }
 
-    /** The money of version 1, as far as this peer has seen proof of it. */
-    public SettledIncomes settledIncomes() {
-        return parts.incomes;
+    /** For the migration of v1 balances. */
+    public ProtocolV1 v1() {
+        return parts.v1;
     }
 
     /**
@@ -250,15 +248,14 @@ public final class Peer implements Machine {
 
     /** Statements of money of version 2 that this peer holds and another has signed, for one that may have lost them. */
     public List<byte[]> signedBy(PeerId peer) {
-        return parts.money == null ? List.of() : parts.money.node().signedBy(peer);
+        return money().map(money -> money.signedBy(peer)).orElse(List.of());
     }
 
     @Override
     public void on(long nowNanos, Input input, Effects effects) {
         PeerTurn turn = new PeerTurn(parts, nowNanos, effects);
-        parts.beacons.writeTo(entry -> turn.append(PeerJournal.Part.BEACONS, entry));
-        if (parts.money != null) {
-            parts.money.begin(turn.nowMillis(), turn);
+        for (ProtocolVersion version : parts.versions) {
+            version.beforeInput(turn);
         }
         PeerCommand own = input instanceof Input.Command command ? PeerCommand.of(command) : null;
         if (input instanceof Input.Start start) {
@@ -273,8 +270,8 @@ public final class Peer implements Machine {
             parts.sessions.on(nowNanos, input, turn.ofSessions());
         }
         turn.settle();
-        if (parts.money != null) {
-            parts.money.end(turn);
+        for (ProtocolVersion version : parts.versions) {
+            version.afterInput(turn);
         }
     }
 
@@ -284,11 +281,9 @@ public final class Peer implements Machine {
                 parts.views.observe(read.record().header(), read.record().seenMillis());
             }
         }
-        parts.incomes.advance(turn.nowMillis());
-        parts.beacons.restore(journal.beacons());
         parts.gossip.on(turn.nowMillis(), new GossipInput.Start(journal.gossip()), turn);
-        if (parts.money != null) {
-            parts.money.start(journal.money(), turn);
+        for (ProtocolVersion version : parts.versions) {
+            version.start(journal, turn);
         }
         parts.sessions.on(turn.nowNanos, new Input.Start(journal.sessions()), turn.ofSessions());
         chains.start(turn);
@@ -315,7 +310,7 @@ public final class Peer implements Machine {
         }
         switch (frame.kind()) {
             case CHAIN_REQUEST -> parts.exchange.receiveRequest(from.get(), frame.payload(), turn.nowMillis(), turn);
-            case MONEY -> receiveMoney(from.get(), frame.content(), turn);
+            case MONEY -> passToItsVersion(from.get(), frame, turn);
             case CHAIN_PAGE -> parts.exchange.receivePage(from.get(), frame.payload(), turn.nowMillis(), turn);
             case NEW_BLOCKS -> chains.receiveNewBlocks(from.get(), frame.payload(), turn);
             case FEATURES -> receiveFeatures(from.get(), frame.payload(), turn);
@@ -326,18 +321,19 @@ public final class Peer implements Machine {
     private void receiveFeatures(PeerId from, byte[] payload, PeerTurn turn) {
         if (parts.negotiation.receive(from, payload, turn)) {
             parts.gossip.setQuiet(from, uses(from, Feature.QUIET_CHAINS));
-            if (parts.money != null && uses(from, Feature.LAZY_ANNOUNCEMENTS)) {
-                parts.money.announceLazilyTo(from);
+            for (ProtocolVersion version : parts.versions) {
+                version.onNegotiated(from, parts.negotiation);
             }
         }
     }
 
-    private void receiveMoney(PeerId from, Parcel payload, PeerTurn turn) {
-        if (parts.money == null) {
-            observer.refused(PeerRefusal.NO_FRAME, "money of version 2");
-        } else {
-            parts.money.receive(from, payload, turn.nowMillis());
+    private void passToItsVersion(PeerId from, Frame frame, PeerTurn turn) {
+        for (ProtocolVersion version : parts.versions) {
+            if (version.onFrame(from, frame, turn)) {
+                return;
+            }
         }
+        observer.refused(PeerRefusal.NO_FRAME, "money of version 2");
     }
 
     private void expire(long timer, PeerTurn turn) {
@@ -345,29 +341,25 @@ public final class Peer implements Machine {
             chains.expire(timer, turn);
         } else if (timer == Negotiation.TIMER) {
             parts.negotiation.retry(turn);
-        } else if (parts.money != null) {
-            parts.money.expire(timer, turn);
-            parts.checkups
-                    .due(turn.nowMillis(), parts.money.node())
-                    .forEach(command -> parts.sessions.on(turn.nowNanos, command.toInput(), turn.ofSessions()));
+        } else {
+            for (ProtocolVersion version : parts.versions) {
+                version.onTimer(timer, turn);
+            }
         }
     }
 
     private void obey(PeerCommand command, PeerTurn turn) {
         if (command instanceof PeerCommand.NeighbourJoined joined) {
             parts.negotiation.join(joined.peer(), turn);
-            if (parts.money != null) {
-                parts.money.join(joined.peer(), turn.nowMillis());
-            }
-            chains.join(joined.peer(), turn);
         } else if (command instanceof PeerCommand.NeighbourLeft left) {
             parts.negotiation.leave(left.peer());
             chains.leave(left.peer(), turn);
-            if (parts.money != null) {
-                parts.money.leave(left.peer());
-            }
-        } else if (command instanceof PeerCommand.Trust trust && parts.money != null) {
-            parts.money.node().trust(trust.peer(), trust.micros());
+        }
+        for (ProtocolVersion version : parts.versions) {
+            version.onCommand(command, turn);
+        }
+        if (command instanceof PeerCommand.NeighbourJoined joined) {
+            chains.join(joined.peer(), turn);
         }
     }
 }

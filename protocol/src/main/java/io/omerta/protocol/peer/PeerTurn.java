@@ -21,7 +21,7 @@ import java.util.ArrayDeque;
 import java.util.OptionalInt;
 
 /** One input of a peer while it is taken. What the parts ask for meanwhile waits until the one that asks is done. */
-final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, MoneyPart.Surroundings {
+final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     final long nowNanos;
@@ -36,17 +36,18 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
     }
 
     void settle() {
-        while (!waiting.isEmpty() || peer.results.hasFound() || peer.evidence.hasConflicts()) {
+        while (!waiting.isEmpty() || peer.results.hasFound() || !peer.unpublishedProofs.isEmpty()) {
             peer.results.takeFound().forEach(item -> publish(item));
-            peer.evidence.takeConflicts().forEach(this::publish);
+            peer.unpublishedProofs.forEach(this::publish);
+            peer.unpublishedProofs.clear();
             for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
                 next.run();
             }
         }
-        if (peer.observedHeight != ownChain().height()) {
-            peer.observedHeight = ownChain().height();
-            peer.incomes.observe(ownChain());
-        }
+    }
+
+    void command(SessionCommand command) {
+        peer.sessions.on(nowNanos, command.toInput(), ofSessions());
     }
 
     Effects ofSessions() {
@@ -58,18 +59,15 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
         return Math.floorDiv(nowNanos, NANOS_PER_MILLI);
     }
 
-    @Override
-    public void startTimer(long timer, long delayMillis) {
+    void startTimer(long timer, long delayMillis) {
         host.startTimer(timer, delayMillis * NANOS_PER_MILLI);
     }
 
-    @Override
-    public void append(PeerJournal.Part part, byte[] entry) {
+    void append(PeerJournal.Part part, byte[] entry) {
         host.append(part.entry(new Parcel.Bytes(entry)));
     }
 
-    @Override
-    public boolean keepsEntries() {
+    boolean keepsEntries() {
         return host.keepsEntries();
     }
 
@@ -78,8 +76,7 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
         send(to, kind, new Parcel.Bytes(payload));
     }
 
-    @Override
-    public void send(PeerId to, Frame.Kind kind, Parcel payload) {
+    void send(PeerId to, Frame.Kind kind, Parcel payload) {
         OptionalInt address = peer.setup.addresses().address(to);
         if (address.isPresent()) {
             host.send(address.getAsInt(), kind.frame(payload));
@@ -124,9 +121,8 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
     @Override
     public void extended(PeerId owner, long nowMillis) {
         Chain chain = peer.chains.end(owner);
-        // Without grants nobody has money of version 1, and what a chain says of it would only be kept for ever.
-        if (chain != null && (peer.money == null || !peer.setup.grantsMicros().isEmpty())) {
-            peer.incomes.observe(chain);
+        if (chain != null) {
+            peer.versions.forEach(version -> version.onChain(chain));
         }
         waiting.add(
                 () -> peer.following.released().forEach(message -> peer.sessions.on(nowNanos, message, ofSessions())));
@@ -158,7 +154,7 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
 
     private void learn(GossipItem item) {
         peer.results.learn(item);
-        peer.rules.decided(item).ifPresent(result -> peer.incomes.learn(item.type(), result));
+        peer.versions.forEach(version -> version.onGossip(item));
         peer.observer.learnt(item);
         if (item.type() == ItemType.PEER_HEAD) {
             if (SignedHeader.CODEC.parse(item.content().toByteArray()) instanceof Parsed.Read<SignedHeader> read) {
@@ -191,7 +187,7 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings, Mone
         if (PeerHead.isDue(recorded, seen.head(), nowMillis, peer.setup.limits().headMillis())
                 && peer.heads.take(nowMillis)) {
             append(PeerJournal.Part.HEADS, SeenHead.CODEC.encode(new SeenHead(nowMillis, head)));
-            peer.sessions.on(nowNanos, new SessionCommand.Record(seen.toBody()).toInput(), ofSessions());
+            command(new SessionCommand.Record(seen.toBody()));
         }
         peer.following.grown(owner, head.header().height(), this);
     }

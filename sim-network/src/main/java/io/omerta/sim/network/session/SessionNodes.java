@@ -1,7 +1,5 @@
 package io.omerta.sim.network.session;
 
-import io.omerta.protocol.account.ChainTrust;
-import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.host.Machine;
@@ -12,22 +10,16 @@ import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
-import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionHost;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionObserver;
-import io.omerta.protocol.transaction.ComputeNatives;
-import io.omerta.protocol.transaction.EscrowNatives;
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.sim.network.session.behaviour.Conduct;
 import io.omerta.sim.network.session.behaviour.NodeParts;
 import io.omerta.sim.network.workload.SessionProtocol;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -36,19 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class SessionNodes implements MachineFactory {
     private final SessionPopulation population;
     private final List<TransactionSpec> transactions;
-    private final Programs programs;
-
-    /** Of the faulty nodes that run something else. */
-    private final Map<SessionProtocol, Programs> faultyPrograms = new LinkedHashMap<>();
-
     private final SessionWatch watch;
-    private final PeerKnowledge knowledge;
-    private final ChainTrust trust;
-    private final SessionLimits limits;
-
-    /** Of transaction 00; shared, because it keeps nothing of the node that calls. */
-    private final NativeLibrary escrow;
-
+    private final V1SessionHosts sessionsOnly;
     private final CurrentKnowledge chains;
 
     /** Null if nodes are told of each other by the scenario. */
@@ -69,19 +50,9 @@ final class SessionNodes implements MachineFactory {
         this.whole = whole;
         this.population = population;
         this.transactions = protocol.transactions();
-        this.programs = programs(protocol);
         this.watch = watch;
         this.chains = current == null ? new CurrentKnowledge(population) : current;
-        this.knowledge = current == null ? new ScenarioKnowledge(population, chains) : current;
-        this.trust = current == null ? new AgeTrust() : economy.chainTrust();
-        this.limits = current == null ? limits : limits.referring();
-        this.escrow = EscrowNatives.library(
-                ShippedTransactions.ESCROW_LOCK.among(protocol.known()),
-                ShippedTransactions.SETTLEMENT.among(protocol.known()),
-                population.identity(0),
-                knowledge,
-                economy::incomeMicros,
-                limits);
+        this.sessionsOnly = new V1SessionHosts(population, protocol, limits, chains, current, economy);
     }
 
     @Override
@@ -92,7 +63,8 @@ final class SessionNodes implements MachineFactory {
             return whole == null ? conduct.machine(parts) : whole.connected(self, conduct.machine(parts));
         }
         if (whole == null) {
-            SessionHost sessions = host(Self.of(self, population), UnaryOperator.identity(), watch.of(self));
+            SessionHost sessions =
+                    sessionsOnly.host(Self.of(self, population), UnaryOperator.identity(), watch.of(self));
             return new HonestNode(self, sessions, sessions, watch);
         }
         WholePeers peers = whole;
@@ -123,38 +95,11 @@ final class SessionNodes implements MachineFactory {
     private Machine machine(
             Self self, UnaryOperator<NativeLibrary> senses, SessionObserver observer, Consumer<Struct> heard) {
         if (whole == null) {
-            return host(self, senses, observer);
+            return sessionsOnly.host(self, senses, observer);
         }
         Peer peer = whole.peer(self, senses, observer, (by, culprit) -> {}, heard);
         chains.runs(self, peer.sessions());
         return peer;
-    }
-
-    private Programs programs(SessionProtocol protocol) {
-        return population.programs(protocol.transactions());
-    }
-
-    private SessionHost host(Self self, UnaryOperator<NativeLibrary> senses, SessionObserver observer) {
-        SessionProtocol own = population.faultyProtocol(self.node());
-        NativeLibrary natives = ComputeNatives.added(
-                escrow,
-                new ProviderMachines(
-                        population.machineOf(self.node()),
-                        (session, provider) -> population.serves(provider),
-                        population::machineRuns));
-        SessionHost host = new SessionHost(
-                new SessionHost.Setup(
-                        self.identity(),
-                        self.chain(),
-                        own == null ? programs : faultyPrograms.computeIfAbsent(own, this::programs),
-                        population,
-                        knowledge,
-                        trust,
-                        senses.apply(natives),
-                        limits),
-                observer);
-        chains.runs(self, host);
-        return host;
     }
 
     private final class Parts implements NodeParts {

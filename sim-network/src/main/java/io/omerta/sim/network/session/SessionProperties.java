@@ -1,45 +1,32 @@
 package io.omerta.sim.network.session;
 
-import io.omerta.protocol.language.tree.TransactionId;
-import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.sim.network.session.check.AuthorizedLock;
-import io.omerta.sim.network.session.check.Conservation;
 import io.omerta.sim.network.session.check.DeclaredProperties;
-import io.omerta.sim.network.session.check.EndsInTime;
-import io.omerta.sim.network.session.check.EscrowFreed;
-import io.omerta.sim.network.session.check.FairPay;
-import io.omerta.sim.network.session.check.MeteredEnds;
-import io.omerta.sim.network.session.check.NoHonestCondemned;
-import io.omerta.sim.network.session.check.OneResult;
 import io.omerta.sim.network.session.check.OnlyLiarsAccused;
 import io.omerta.sim.network.session.check.Progress;
-import io.omerta.sim.network.session.check.ReservationLimit;
-import io.omerta.sim.network.session.check.ServiceFacts;
-import io.omerta.sim.network.session.check.SessionBounds;
 import io.omerta.sim.network.session.check.SessionCheck;
-import io.omerta.sim.network.session.check.SettledOnce;
-import io.omerta.sim.network.session.check.StepsHold;
 import io.omerta.sim.network.session.check.TakenOnce;
-import io.omerta.sim.network.session.check.WitnessHoldings;
-import io.omerta.sim.network.session.ledger.LedgerAudit;
 import io.omerta.sim.network.workload.Recovery;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold of all sessions, whoever attacks them: the one place that lists it. */
+/** The properties that must hold of all sessions, and their verdicts. */
 final class SessionProperties {
-    /** A provider of version 2 that waits until it can rely on a lock begins so late, and is paid soon after the end. */
-    private static final long LATEST_NANOS = TimeUnit.HOURS.toNanos(3);
+    /** The checks that do not depend on the protocol version. */
+    record Common(
+            SessionCheck declared,
+            SessionCheck accusations,
+            Optional<SessionCheck> takenOnce,
+            Optional<SessionCheck> progress) {}
 
     private final boolean showsAll;
     private final List<String> required;
@@ -52,77 +39,23 @@ final class SessionProperties {
             SessionsSpec spec,
             @Nullable Recovery recovery,
             SessionPopulation population,
-            SessionEconomy economy,
-            @Nullable LedgerAudit audit,
-            @Nullable ServiceFacts facts,
+            SessionVersion version,
             IntPredicate honest) {
         Predicate<PeerId> isFaulty = peer -> population.address(peer).stream().anyMatch(honest.negate());
         Identities identities = population.identities();
         DeclaredProperties declared = new DeclaredProperties(
-                running(spec),
+                version.checkedTransactions(),
                 identities.hasher(),
                 identities.verifier(),
                 spec.checkedOneIn(),
                 spec.engine().execution());
         this.showsAll = spec.engine() == Engine.REFERENCE;
         this.required = spec.metered().requiredProperties();
-        if (audit != null && facts != null) {
-            progress = recovery == null
-                    ? null
-                    : new Progress(recovery, spec.reach(), spec.metered().lockNanos() + LATEST_NANOS);
-            List<SessionCheck> metered = new ArrayList<>(List.of(
-                    audit.boundedLosses(),
-                    new FairPay(facts),
-                    new NoHonestCondemned(),
-                    accusations,
-                    new StepsHold(),
-                    new MeteredEnds(SessionPopulation.EPOCH_MILLIS),
-                    declared));
-            if (progress != null) {
-                metered.add(progress);
-            }
-            if (!spec.wire().isNone()) {
-                metered.add(new TakenOnce(isFaulty));
-            }
-            metered.add(audit.booksConverge());
-            checks = List.copyOf(metered);
-            return;
-        }
-        SessionBounds bounds = new SessionBounds(spec.protocol().transactions());
-        WitnessHoldings holdings = new WitnessHoldings();
-        List<SessionCheck> all = new ArrayList<>(List.of(
-                new Conservation(population::incomeMicros),
-                new SettledOnce(),
-                new OneResult(),
-                new AuthorizedLock(spec.protocol().escrow(), identities.hasher(), identities.verifier()),
-                new ReservationLimit(economy::incomeMicros, SessionPopulation.EPOCH_MILLIS, holdings),
-                new NoHonestCondemned(),
-                new StepsHold(),
-                new EndsInTime(bounds),
-                new EscrowFreed(bounds, SessionPopulation.EPOCH_MILLIS, holdings),
-                declared));
-        if (spec.isOfWholePeers()) {
-            all.add(accusations);
-        }
-        if (!spec.wire().isNone()) {
-            all.add(new TakenOnce(isFaulty));
-        }
-        progress = recovery == null ? null : new Progress(recovery, spec.reach(), bounds);
-        if (progress != null) {
-            all.add(progress);
-        }
-        checks = List.copyOf(all);
-    }
-
-    /** Peers of version 2 run all of its transactions, however far sessions go, and those of version 1 until it begins. */
-    private static List<TransactionSpec> running(SessionsSpec spec) {
-        if (!spec.isMetered()) {
-            return spec.protocol().transactions();
-        }
-        return spec.protocol().known().stream()
-                .filter(transaction -> spec.runsVersion(
-                        TransactionId.version(transaction.model().id())))
-                .toList();
+        this.progress = recovery == null ? null : version.progress(recovery);
+        Optional<SessionCheck> takenOnce =
+                spec.wire().isNone() ? Optional.empty() : Optional.of(new TakenOnce(isFaulty));
+        this.checks = List.copyOf(
+                version.checks(new Common(declared, accusations, takenOnce, Optional.ofNullable(progress))));
     }
 
     List<SessionCheck> all() {

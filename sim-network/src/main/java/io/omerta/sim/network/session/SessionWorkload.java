@@ -1,13 +1,11 @@
 package io.omerta.sim.network.session;
 
-import io.omerta.protocol.account.SettledTrust;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.MachineFactory;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.peer.Traffic;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionLimits;
-import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
@@ -21,7 +19,6 @@ import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.session.behaviour.Conduct;
 import io.omerta.sim.network.session.check.Absences;
-import io.omerta.sim.network.session.ledger.LedgerAudit;
 import io.omerta.sim.network.session.owner.NodeOwner;
 import io.omerta.sim.network.session.owner.OwnerChoice;
 import io.omerta.sim.network.session.wire.NetworkAttacker;
@@ -72,13 +69,8 @@ public final class SessionWorkload implements Workload {
     private final TransitionCounts transitions;
     private final SimHost host;
     private final SessionStarts starts;
-    private final MeteringMarks metering;
+    private final SessionVersion version;
     private final Traffic traffic = new Traffic();
-
-    private final SessionEndings endings = new SessionEndings(this::isHonest);
-
-    /** Null in protocol v1. */
-    private final @Nullable LedgerAudit audit;
 
     /** What one consumer has to do, if there is a job. */
     private final @Nullable JobOwner job;
@@ -116,13 +108,7 @@ public final class SessionWorkload implements Workload {
                 ? eclipsed(setups == null ? overlay : setups.withLinksToAnchors(overlay, streams), streams)
                 : Overlay.unconnected(nodes.nodes());
         CurrentKnowledge chains = new CurrentKnowledge(population);
-        this.economy = new SessionEconomy(
-                population,
-                chains,
-                new SettledTrust(
-                        ShippedTransactions.SETTLEMENT.among(spec.protocol().known()),
-                        population.identities().hasher(),
-                        population.identities().verifier()));
+        this.economy = new SessionEconomy(population, chains, SessionsV1.trust(spec, population.identities()));
         SessionOwners.Commands commands = (node, command, delayNanos) -> {
             Input.Command input = command.toInput();
             command(node, input, kernel.now() + delayNanos);
@@ -140,11 +126,17 @@ public final class SessionWorkload implements Workload {
         this.job = task == null || machines == null ? null : job(task, machines, reach);
         WholePeers whole = wholePeers(reach, setups);
         Absences absences = new Absences(nodes.nodes());
-        FullNodeFacts facts = whole == null || setups == null
-                ? null
-                : new FullNodeFacts(network, population, whole, setups, reach, absences, this::isHonest);
-        this.audit = facts == null ? null : facts.audit(this.overlay);
-        this.properties = new SessionProperties(spec, recovery, population, economy, audit, facts, this::isHonest);
+        this.version = whole == null || setups == null
+                ? new SessionsV1(spec, population, economy)
+                : new SessionsV2(
+                        spec,
+                        population,
+                        new FullNodeFacts(network, population, whole, setups, reach, absences, this::isHonest),
+                        this.overlay,
+                        reach,
+                        kernel,
+                        this::isHonest);
+        this.properties = new SessionProperties(spec, recovery, population, version, this::isHonest);
         this.proofs = new ProofSpread(TimeUnit.MILLISECONDS.toNanos(WholePeers.ROUND_MILLIS), population::creditMicros);
         this.transitions = new TransitionCounts(spec.protocol().transactions());
         this.watch =
@@ -153,12 +145,6 @@ public final class SessionWorkload implements Workload {
         if (machines != null) {
             network.addLifecycle(machines);
             watch.listen(machines);
-        }
-        this.metering = new MeteringMarks(watch::isHonest, node -> population.serves(population.peer(node)));
-        if (spec.isMetered()) {
-            watch.listen(metering);
-            watch.listen(endings);
-            watch.listen(reach);
         }
         this.attacker =
                 new NetworkAttacker(spec.wire(), spec.isOfWholePeers() ? 1 : 0, streams.stream("sessions.wire"));
@@ -174,7 +160,7 @@ public final class SessionWorkload implements Workload {
         this.host = new SimHost(
                 network,
                 "protocol",
-                spec.isMetered() ? new ScheduledNodes(peers, population.members(), kernel::now, reach, watch) : peers,
+                version.attach(watch, peers),
                 new SimHostOptions(
                         defaults.limits(),
                         HEADER_BYTES,
@@ -314,9 +300,7 @@ public final class SessionWorkload implements Workload {
         starts.schedule();
         daily.start();
         owners.begin();
-        if (audit != null) {
-            audit.schedule();
-        }
+        version.start();
     }
 
     /** What comes of the sessions in money and trust. */
@@ -346,16 +330,7 @@ public final class SessionWorkload implements Workload {
                 "sessions that a consumer could not afford to begin",
                 "",
                 starts.unaffordable()));
-        if (audit != null) {
-            observations.addAll(metering.observations());
-            observations.addAll(audit.observations());
-            observations.addAll(endings.observations());
-            observations.add(new Observation(
-                    "sessions.out_of_hours",
-                    "sessions skipped because a party was not at work",
-                    "",
-                    starts.outOfHours()));
-        }
+        observations.addAll(version.observations(starts));
         observations.addAll(economy.observations(spec.knowledge() == SessionsSpec.Knowledge.CURRENT));
         observations.addAll(watch.locks().observations());
         observations.addAll(watch.refusals().ofCrowds());
@@ -381,9 +356,7 @@ public final class SessionWorkload implements Workload {
     private void end() {
         if (!ended) {
             ended = true;
-            if (audit != null) {
-                audit.readLedgers();
-            }
+            version.end();
             // Where nothing is left to happen, what has not ended never will.
             watch.end(kernel.pending() == 0 ? EventKernel.MAX_TIME_NANOS : kernel.now());
         }
@@ -399,7 +372,7 @@ public final class SessionWorkload implements Workload {
         List<Panel> panels = new ArrayList<>(job == null ? List.of() : List.of(job.panel()));
         panels.add(watch.underWay().panel(kernel.now()));
         panels.add(watch.failures().panel());
-        panels.addAll(audit == null ? List.of() : audit.panels());
+        panels.addAll(version.panels());
         return panels;
     }
 

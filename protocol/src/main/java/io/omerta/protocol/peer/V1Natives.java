@@ -32,7 +32,7 @@ import java.util.Optional;
  * @param seen takes note of chains that come with messages
  * @param evidence takes proofs
  */
-record PeerNatives(
+record V1Natives(
         Peer.Setup setup,
         BeaconPort beacons,
         PeerKnowledge knowledge,

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** What a peer knows of others: the heads that they signed, the chains that it has verified, and locks it has heard of. */
-final class VerifiedKnowledge implements PeerKnowledge {
+final class V1Knowledge implements PeerKnowledge {
     private final PeerViews views;
     private final KnownChains chains;
     private final ChainFunds funds;
@@ -28,7 +28,7 @@ final class VerifiedKnowledge implements PeerKnowledge {
     private final Incomes incomes;
     private final GossipNode gossip;
 
-    VerifiedKnowledge(
+    V1Knowledge(
             PeerViews views,
             KnownChains chains,
             ChainFunds funds,
