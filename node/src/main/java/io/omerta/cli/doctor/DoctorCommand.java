@@ -78,6 +78,7 @@ public final class DoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
                 MachineCheck.fonts(Fonts.areThere()),
                 MachineCheck.languageModels(System.getenv().keySet())));
         checks.addAll(RentingCheck.checks(terminal, node.folder()));
+        checks.add(SocketBufferCheck.run());
         checks.add(MachineCheck.commit(BuildInfo.ofProcess()));
         return checks;
     }

@@ -1,5 +1,6 @@
 package io.omerta.cli.machine;
 
+import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.CliExit;
@@ -13,6 +14,7 @@ import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.RootDisk;
 import io.omerta.node.machine.SmallImage;
+import io.omerta.node.platform.Architecture;
 import io.omerta.node.rent.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -54,22 +56,29 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
         return new CommandLine(new MachineImageCommand(terminal))
                 .addSubcommand(new CommandLine(new MachineImageCommand(terminal)).setCommandName("list"))
                 .addSubcommand(new Make(terminal))
+                .addSubcommand(new Fetch(terminal))
                 .addSubcommand(new Pull(terminal))
                 .addSubcommand(new Add(terminal));
     }
 
     /** "image" is a command itself, so the folder may be named before the one that follows it. */
     private static ImageStore store(CommandSpec spec, NodeFolderOptions node) throws IOException {
+        return new ImageStore(folder(spec, node).images());
+    }
+
+    private static NodeFolder folder(CommandSpec spec, NodeFolderOptions node) {
         boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--data");
         NodeFolder folder = !isNamed && spec.parent().userObject() instanceof MachineImageCommand before
                 ? before.node.folder()
                 : node.folder();
         folder.requireNode();
-        return new ImageStore(folder.images());
+        return folder;
     }
 
     private static void describe(Terminal terminal, String name, Image image) {
-        terminal.out().println(name + ": " + ((image.bytes() + (1 << 19)) >> 20) + " MiB");
+        terminal.out()
+                .println(name + ": " + ((image.bytes() + (1 << 19)) >> 20) + " MiB, "
+                        + image.architecture().word());
         image.parts().forEach(part -> terminal.out()
                 .println("  " + part.hash().toHex() + "  " + part.role().name().toLowerCase(Locale.ROOT)));
     }
@@ -79,7 +88,9 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
         ImageStore store = store(spec, node);
         Set<String> names = store.names();
         if (names.isEmpty()) {
-            terminal.out().println("there is none; \"omerta machine image make\" makes one");
+            terminal.out()
+                    .println(
+                            "no image is stored, so rentals use their provider's small image; \"omerta machine image make\" builds your own");
         }
         for (String name : names) {
             try {
@@ -116,6 +127,9 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
                 description = "The image's name (default: ${DEFAULT-VALUE}).")
         private String name = "";
 
+        @Option(names = "--arch", paramLabel = "ARCH", description = "amd64 or arm64 (default: this computer's).")
+        private String architecture = Architecture.host().word();
+
         Make(Terminal terminal) {
             this.terminal = terminal;
         }
@@ -125,7 +139,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             ImageStore store = store(spec, node);
             try {
                 ImageStore.requireName(name);
-                Image image = SmallImage.make(store, terminal.err()::println);
+                Image image = SmallImage.make(store, Architecture.parse(architecture), terminal.err()::println);
                 store.name(name, image);
                 describe(terminal, name, image);
                 return CliExit.HELD.code();
@@ -134,6 +148,40 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             } catch (IllegalArgumentException e) {
                 throw new InvalidInputException(String.valueOf(e.getMessage()));
             }
+        }
+    }
+
+    /** Copies a provider's small image. */
+    @Command(
+            name = "fetch",
+            description =
+                    "Copy a provider's small image. Your VMs then boot from it everywhere, so choose a provider that you trust.",
+            footer = {"", "Examples:", "  omerta machine image fetch ann"},
+            sortOptions = false)
+    private static final class Fetch implements Callable<Integer> {
+        private final Terminal terminal;
+
+        @Spec
+        private CommandSpec spec;
+
+        @Mixin
+        private NodeFolderOptions node;
+
+        @Parameters(paramLabel = "PROVIDER", description = "Its name or id.")
+        private String provider = "";
+
+        Fetch(Terminal terminal) {
+            this.terminal = terminal;
+        }
+
+        @Override
+        public Integer call() throws IOException {
+            MachineDeskOptions.ask(
+                    folder(spec, node),
+                    DeskClient.command("fetch_image").put("provider", provider),
+                    terminal.err()::println);
+            describe(terminal, SMALL, store(spec, node).find(SMALL).orElseThrow());
+            return CliExit.HELD.code();
         }
     }
 
@@ -194,7 +242,8 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
         @Option(
                 names = "--kernel",
                 paramLabel = "FILE",
-                description = "A kernel for x86_64 (default: that of the image \"small\").")
+                description =
+                        "A kernel for amd64, or an uncompressed one for arm64 (default: that of the image \"small\").")
         private @Nullable Path kernel;
 
         @Option(
@@ -273,6 +322,21 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             }
         }
 
+        private Architecture architecture(ImageStore store) throws IOException {
+            Architecture small = store.all().containsKey(SMALL)
+                    ? store.find(SMALL).orElseThrow().architecture()
+                    : Architecture.AMD64;
+            if (kernel == null) {
+                return cloud == null ? small : Architecture.AMD64;
+            }
+            Architecture own = Architecture.ofKernel(kernel);
+            if (initramfs == null && own != small) {
+                throw new IOException(kernel + " is for " + own.word() + ", and the small image's initramfs for "
+                        + small.word() + "; give --initramfs too");
+            }
+            return own;
+        }
+
         private List<Image.Part> parts(ImageStore store) throws IOException {
             boolean fromKernel = kernel != null || initramfs != null || root != null || oci != null;
             if (fromKernel == (cloud != null) || (root != null && oci != null)) {
@@ -313,7 +377,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             ImageStore store = store(spec, node);
             try {
                 ImageStore.requireName(name);
-                Image image = new Image(parts(store));
+                Image image = new Image(parts(store), architecture(store));
                 store.name(name, image, start);
                 describe(terminal, name, image);
                 return CliExit.HELD.code();

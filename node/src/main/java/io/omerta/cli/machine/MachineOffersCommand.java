@@ -54,11 +54,13 @@ final class MachineOffersCommand implements Callable<Integer> {
                     "ms away",
                     "confined",
                     "accel",
-                    "boot s"));
+                    "boot s",
+                    "arch"));
             for (JsonNode offer : offers) {
                 rows.add(List.of(
                         names.text(offer.path("provider").asText()),
-                        offer.path("credits_per_hour").asText(),
+                        offer.path("price")
+                                .asText(offer.path("credits_per_hour").asText()),
                         offer.path("free").asText(),
                         offer.path("cpus").asText(),
                         "" + (offer.path("memory_bytes").asLong() >> 20),
@@ -71,9 +73,10 @@ final class MachineOffersCommand implements Callable<Integer> {
                         offer.path("accelerator").asText(),
                         offer.path("boot_seconds").asLong() == 0
                                 ? ""
-                                : offer.path("boot_seconds").asText()));
+                                : offer.path("boot_seconds").asText(),
+                        offer.path("architecture").asText("amd64")));
             }
-            new TextTable(rows, List.of(false, true, true, true, true, true, true, true, false, false, true))
+            new TextTable(rows, List.of(false, true, true, true, true, true, true, true, false, false, true, false))
                     .print(terminal.out(), TextTable.widthColumns(terminal));
         }
         return CliExit.HELD.code();

@@ -42,6 +42,12 @@ public final class MachineWishOptions {
     private String image = "";
 
     @Option(
+            names = "--arch",
+            paramLabel = "ARCH",
+            description = "amd64 or arm64 (default: that of the image; any if the provider's small image is used).")
+    private String architecture = "";
+
+    @Option(
             names = "--from",
             paramLabel = "PROVIDER",
             description =
@@ -151,6 +157,7 @@ public final class MachineWishOptions {
         PeerNames names = folder.names();
         ObjectNode command = DeskClient.command("request")
                 .put("image", image)
+                .put("architecture", architecture)
                 .put("cpus", cpus)
                 .put("memory_bytes", bytes("--memory", memory))
                 .put("scratch_bytes", disk.isEmpty() ? 0 : bytes("--disk", disk))

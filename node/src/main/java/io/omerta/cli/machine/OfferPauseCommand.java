@@ -4,6 +4,8 @@ import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.OfferPause;
 import io.omerta.node.service.NodeRefusedException;
 import java.io.IOException;
@@ -36,7 +38,8 @@ public final class OfferPauseCommand implements Callable<Integer> {
 
     /** The command {@code omerta node resume}. */
     public static CommandLine resume(Terminal terminal) {
-        return named(new OfferPauseCommand(terminal, false), "resume", "Offer VMs again after a pause.");
+        return named(
+                new OfferPauseCommand(terminal, false), "resume", "Offer VMs again after a pause or during a drain.");
     }
 
     private static CommandLine named(OfferPauseCommand command, String name, String description) {
@@ -53,11 +56,22 @@ public final class OfferPauseCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new NodeRefusedException("the offer is unchanged: " + FileTrouble.describe(e), e);
         }
+        if (!pauses) {
+            cancelDrain();
+        }
         terminal.out()
                 .println(
                         pauses
                                 ? "paused: no new VMs and no renewals until \"omerta node resume\"; \"omerta node machines\" shows what still runs"
                                 : "resumed: this node offers what omerta.yaml says under machines");
         return CliExit.HELD.code();
+    }
+
+    private void cancelDrain() {
+        try {
+            AdminSocket.ask(node.folder().socket(), DeskClient.command("drain").put("on", false));
+        } catch (IOException stopped) {
+            // A drain does not outlast its node.
+        }
     }
 }

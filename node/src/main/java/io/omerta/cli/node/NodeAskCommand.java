@@ -61,6 +61,11 @@ final class NodeAskCommand implements Callable<Integer> {
                     .type(String.class)
                     .build());
         }
+        if (question == NodeQuestion.STOP) {
+            spec.addOption(CommandLine.Model.OptionSpec.builder("--drain")
+                    .description("Withdraw the offer, and stop when the last hosted VM has ended.")
+                    .build());
+        }
         return commandLine;
     }
 
@@ -70,6 +75,12 @@ final class NodeAskCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (spec.commandLine().getParseResult().hasMatchedOption("--drain")) {
+            drain();
+            awaitEnd(node.folder());
+            print(JSON.createObjectNode().put("stopped", true), json, terminal);
+            return CliExit.HELD.code();
+        }
         ObjectNode request = JSON.createObjectNode();
         request.put("command", question.name().toLowerCase(Locale.ROOT));
         if (!spec.positionalParameters().isEmpty()) {
@@ -87,6 +98,28 @@ final class NodeAskCommand implements Callable<Integer> {
         }
         print(answer, json, terminal);
         return CliExit.HELD.code();
+    }
+
+    /** The node drains by itself; this only shows how far it is. */
+    private void drain() throws InterruptedException {
+        ObjectNode request = JSON.createObjectNode().put("command", "drain");
+        JsonNode state = answer(node.folder(), request.deepCopy().put("on", true));
+        int shown = 0;
+        while (state.path("draining").asBoolean(true)) {
+            if (state.path("rentals").asInt() != shown) {
+                shown = state.path("rentals").asInt();
+                terminal.err()
+                        .println("draining, rentals left: " + shown
+                                + (shown == 0 ? "" : ". This goes on after Ctrl-C; \"omerta node resume\" cancels it"));
+            }
+            Thread.sleep(500);
+            try {
+                state = AdminSocket.ask(node.folder().socket(), request);
+            } catch (IOException stopped) {
+                return;
+            }
+        }
+        throw new InvalidInputException("the node was resumed, and keeps running");
     }
 
     /** So that what comes after this command finds the folder free. */

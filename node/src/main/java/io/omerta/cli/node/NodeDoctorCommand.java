@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.omerta.cli.doctor.DoctorCommand;
 import io.omerta.cli.doctor.MachineCheck;
 import io.omerta.cli.doctor.RentingCheck;
+import io.omerta.cli.doctor.SocketBufferCheck;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.Terminal;
@@ -49,6 +50,7 @@ final class NodeDoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
                     good ? "can be used" : finding.problem(),
                     ""));
         }
+        checks.add(SocketBufferCheck.run());
         if (checks.stream().noneMatch(check -> check.status() == MachineCheck.Status.FAIL)
                 && NodeConfig.read(node.folder().config()).get(ConfigKey.MACHINES) == ConfigKey.MachineKind.QEMU) {
             checks.addAll(RentingCheck.checks(terminal, node.folder()));

@@ -3,6 +3,7 @@ package io.omerta.cli.node;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.config.ConfigKey;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.peer.GracePeriod;
@@ -33,6 +34,9 @@ final class NodeInitCommand implements Callable<Integer> {
 
     @Mixin
     private NodeIdentityOptions node;
+
+    @Mixin
+    private NewNodeOptions first;
 
     @Option(
             names = "--money",
@@ -86,6 +90,7 @@ final class NodeInitCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
+        Map<ConfigKey<?>, String> settings = first.settings(terminal);
         PeerId made = node.folder()
                 .make(
                         new NetworkKey(network),
@@ -99,6 +104,7 @@ final class NodeInitCommand implements Callable<Integer> {
                         },
                         reserved == 0 ? List.of() : List.of(SupplyBlocks.reserve(reserved, SupplyPolicy.DEFAULT)));
         tell(terminal, node.folder(), made);
+        NewNodeOptions.write(settings, node.folder(), terminal);
         long all = accounts.values().stream().mapToLong(Long::longValue).sum();
         terminal.out()
                 .println(

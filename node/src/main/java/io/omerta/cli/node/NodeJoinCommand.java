@@ -3,12 +3,14 @@ package io.omerta.cli.node;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.config.ConfigKey;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.service.AgreedTerms;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,6 +27,9 @@ final class NodeJoinCommand implements Callable<Integer> {
     @Mixin
     private NodeIdentityOptions node;
 
+    @Mixin
+    private NewNodeOptions first;
+
     NodeJoinCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -33,8 +38,10 @@ final class NodeJoinCommand implements Callable<Integer> {
     public Integer call() {
         Invite read = InviteLink.parse(invite, Instant.now());
         NetworkTerms terms = AgreedTerms.of(read);
+        Map<ConfigKey<?>, String> settings = first.settings(terminal);
         PeerId made = node.folder().make(read.key(), node.newPassphrase(), read.bootstrap(), self -> terms);
         NodeInitCommand.tell(terminal, node.folder(), made);
+        NewNodeOptions.write(settings, node.folder(), terminal);
         return CliExit.HELD.code();
     }
 }

@@ -21,13 +21,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import sun.misc.Signal;
 
 /** Runs a node until it is stopped. */
 @Command(
         name = "start",
-        description =
-                "Run a node in the foreground. It logs to standard error, until \"omerta node stop\" or a signal.",
+        description = "Run a node until \"omerta node stop\" or a signal. It logs to standard error.",
         sortOptions = false)
 final class NodeStartCommand implements Callable<Integer> {
     /** Of a stack trace, in one line of the log. */
@@ -38,6 +38,9 @@ final class NodeStartCommand implements Callable<Integer> {
     @Mixin
     private NodeIdentityOptions node;
 
+    @Option(names = "--detach", description = "Run in the background and log to node.log in the node's folder.")
+    private boolean detach;
+
     NodeStartCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -46,6 +49,9 @@ final class NodeStartCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         NodeFolder folder = node.folder();
         NodeConfig config = NodeConfig.read(folder.config());
+        if (detach) {
+            return new DetachedStart(node, config, terminal).run();
+        }
         EventLog log = new EventLog(
                 terminal.err().stream(), config.get(ConfigKey.LOG_LEVEL), config.get(ConfigKey.LOG_FORMAT));
         LibraryLogging.into(log::warn);
@@ -60,7 +66,7 @@ final class NodeStartCommand implements Callable<Integer> {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             log.log(
                     LogLevel.ERROR,
-                    "a fault of the program, worth a report",
+                    "internal error; please report it",
                     "what",
                     cause.toString(),
                     "where",

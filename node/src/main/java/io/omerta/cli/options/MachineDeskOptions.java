@@ -29,7 +29,12 @@ public final class MachineDeskOptions {
      * @param say takes a line for each step
      */
     public JsonNode ask(JsonNode command, Consumer<String> say) {
-        return withClient(client -> client.ask(command, say));
+        return ask(folder(), command, say);
+    }
+
+    /** The same for the node of any folder. */
+    public static JsonNode ask(NodeFolder folder, JsonNode command, Consumer<String> say) {
+        return withClient(folder, client -> client.ask(command, say));
     }
 
     /** What is done with a machine that is lent. */
@@ -40,28 +45,28 @@ public final class MachineDeskOptions {
 
     /** Rents a machine which the node gives back after its use, or when this program ends in whatever way, unless it is kept. */
     public int borrow(ObjectNode request, Consumer<String> say, Use use) throws InterruptedException {
-        return withClient(client -> use.of(client.borrow(request, say)));
+        return withClient(folder(), client -> use.of(client.borrow(request, say)));
     }
 
     /** Lets a borrowed machine outlast this program. */
     public void keep(JsonNode machine) {
-        JsonNode unused = withClient(client -> client.keep(machine));
+        JsonNode unused = withClient(folder(), client -> client.keep(machine));
     }
 
     private interface Talk<T, E extends Exception> {
         T with(DeskClient client) throws IOException, E;
     }
 
-    private <T, E extends Exception> T withClient(Talk<T, E> talk) throws E {
-        folder().requireNode();
+    private static <T, E extends Exception> T withClient(NodeFolder folder, Talk<T, E> talk) throws E {
+        folder.requireNode();
         DeskClient client;
         try {
-            client = DeskClient.open(folder().machineSocket());
+            client = DeskClient.open(folder.machineSocket());
         } catch (IOException e) {
             throw new NodeRefusedException(
-                    folder().isInUse()
+                    folder.isInUse()
                             ? "the node does not act yet; \"omerta node status\" says what it waits for"
-                            : "no node runs in " + folder().root() + "; start it with \"omerta node start\"",
+                            : "no node runs in " + folder.root() + "; start it with \"omerta node start\"",
                     e);
         }
         try (client) {

@@ -250,6 +250,11 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
         return "";
     }
 
+    /** The VM that a session pays for, or waits for. */
+    public Hash machineOf(Hash session) {
+        return renewed.machine(session);
+    }
+
     /** Whether a session has taken over a VM that still runs, or is to. */
     public boolean isRenewal(Hash session) {
         Hash machine = renewed.machine(session);

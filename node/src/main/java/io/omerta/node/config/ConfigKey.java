@@ -1,6 +1,8 @@
 package io.omerta.node.config;
 
+import io.omerta.node.availability.DailyHours;
 import io.omerta.node.identity.BootstrapPeer;
+import io.omerta.node.platform.Architecture;
 import io.omerta.protocol.money.node.MoneyChoices;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +22,14 @@ import java.util.function.Function;
  */
 public record ConfigKey<T>(
         String path, String kind, String initial, String prose, boolean reloadable, Function<String, T> reader) {
+    public static final ConfigKey<String> NAME = new ConfigKey<>(
+            "name",
+            "name or none",
+            "none",
+            "The name that this node suggests to its neighbours.",
+            false,
+            PeerName::orNone);
+
     /** Where a node listens. */
     public static final ConfigKey<InetAddress> LISTEN_ADDRESS = new ConfigKey<>(
             "listen.address", "address", "0.0.0.0", "Address on which the mesh listens, UDP.", false, Quantity::host);
@@ -140,8 +150,13 @@ public record ConfigKey<T>(
             false,
             text -> Quantity.member(MachineKind.class, text));
 
-    public static final ConfigKey<Integer> MACHINES_COUNT =
-            new ConfigKey<>("machines.count", "number", "1", "VMs provided at once.", true, Offering::count);
+    public static final ConfigKey<Integer> MACHINES_COUNT = new ConfigKey<>(
+            "machines.count",
+            "number",
+            "1",
+            "VMs provided at once; 0 withdraws the offer.",
+            true,
+            Offering::countOrZero);
 
     public static final ConfigKey<Integer> MACHINES_CPUS =
             new ConfigKey<>("machines.cpus", "number", "1", "Processors of the largest VM.", true, Offering::count);
@@ -164,9 +179,48 @@ public record ConfigKey<T>(
             "machines.price",
             "credits",
             "1",
-            "What an hour costs, whatever the size; 0 lends VMs free to all members.",
+            "Hourly price of a VM. If all three prices are 0, VMs are lent free.",
             true,
             Offering::credits);
+    public static final ConfigKey<Long> MACHINES_PRICE_PER_CPU = new ConfigKey<>(
+            "machines.price_per_cpu", "credits", "0", "Added for each processor.", true, Offering::credits);
+    public static final ConfigKey<Long> MACHINES_PRICE_PER_GIB = new ConfigKey<>(
+            "machines.price_per_gib", "credits", "0", "Added for each GiB of memory.", true, Offering::credits);
+    public static final ConfigKey<Boolean> MACHINES_OWN_USE = new ConfigKey<>(
+            "machines.own_use",
+            "true or false",
+            "true",
+            "Whether this node offers its VMs to itself, free.",
+            true,
+            Quantity::truth);
+    public static final ConfigKey<Architecture> MACHINES_ARCHITECTURE = new ConfigKey<>(
+            "machines.architecture",
+            "native, amd64 or arm64",
+            "native",
+            "Architecture of the VMs; a foreign one is emulated.",
+            false,
+            text -> text.equals("native") ? Architecture.host() : Architecture.parse(text));
+    public static final ConfigKey<Optional<DailyHours>> WHEN_HOURS = new ConfigKey<>(
+            "machines.when.hours",
+            "always or HH:MM-HH:MM",
+            "always",
+            "Local time in which VMs are offered.",
+            true,
+            DailyHours::parse);
+    public static final ConfigKey<Boolean> WHEN_ON_BATTERY = new ConfigKey<>(
+            "machines.when.on_battery",
+            "true or false",
+            "true",
+            "Whether VMs are offered on battery power.",
+            true,
+            Quantity::truth);
+    public static final ConfigKey<Integer> WHEN_OTHERS_CPU_BELOW = new ConfigKey<>(
+            "machines.when.others_cpu_below",
+            "0 % to 100 %",
+            "100 %",
+            "VMs are offered while other programs use less of the CPU.",
+            true,
+            text -> Quantity.percent(text, 100));
 
     public static final ConfigKey<List<String>> MACHINES_FREE_FOR = new ConfigKey<>(
             "machines.free_for",
@@ -176,13 +230,13 @@ public record ConfigKey<T>(
             true,
             Offering::peers);
 
-    public static final ConfigKey<List<String>> MACHINES_CONSUMERS = new ConfigKey<>(
+    public static final ConfigKey<Optional<List<String>>> MACHINES_CONSUMERS = new ConfigKey<>(
             "machines.consumers",
             "any or a list of peers",
             "any",
-            "Whom to serve, by public keys of 64 digits.",
+            "Whom to serve, by name, id or public key.",
             true,
-            Offering::keys);
+            Offering::consumers);
 
     public static final ConfigKey<List<String>> MACHINES_IMAGES = new ConfigKey<>(
             "machines.images",
@@ -228,7 +282,7 @@ public record ConfigKey<T>(
             "admin.http",
             "address:port or off",
             "127.0.0.1:9464",
-            "Where /healthz, /readyz and /metrics are served.",
+            "Where the status page, /healthz, /readyz and /metrics are served.",
             false,
             Quantity::addressOrOff);
 
@@ -272,6 +326,7 @@ public record ConfigKey<T>(
     /** All keys, in the order of the file. */
     public static List<ConfigKey<?>> all() {
         return List.of(
+                NAME,
                 LISTEN_ADDRESS,
                 LISTEN_PORT,
                 ADVERTISE,
@@ -296,12 +351,19 @@ public record ConfigKey<T>(
                 MACHINES_DISK,
                 MACHINES_HOURS,
                 MACHINES_PRICE,
+                MACHINES_PRICE_PER_CPU,
+                MACHINES_PRICE_PER_GIB,
                 MACHINES_FREE_FOR,
+                MACHINES_OWN_USE,
                 MACHINES_CONSUMERS,
                 MACHINES_IMAGES,
                 MACHINES_NAMES,
                 MACHINES_RENEW,
                 MACHINES_ALLOW_UNCONFINED,
+                MACHINES_ARCHITECTURE,
+                WHEN_HOURS,
+                WHEN_ON_BATTERY,
+                WHEN_OTHERS_CPU_BELOW,
                 FORGIVEN_PERCENT,
                 HTTP,
                 LOG_LEVEL,

@@ -122,6 +122,11 @@ public final class NodeConfig {
 
     /** A file that says what every key means and has each with its initial value, behind a sign of comment. */
     public static String template() {
+        return template(Map.of());
+    }
+
+    /** The same with some keys set, each to a YAML scalar. */
+    public static String template(Map<ConfigKey<?>, String> given) {
         StringBuilder text = new StringBuilder(
                 "## Configuration of an omerta node. Take the # from the keys, and sections, that you want to change.\n");
         String section = "";
@@ -130,15 +135,23 @@ public final class NodeConfig {
             String own = key.path().substring(0, Math.max(0, dot));
             text.append('\n');
             if (!own.equals(section) && !own.isEmpty()) {
-                text.append('#').append(own).append(":\n");
+                text.append(
+                                given.keySet().stream()
+                                                .anyMatch(other -> other.path().startsWith(own + "."))
+                                        ? ""
+                                        : "#")
+                        .append(own)
+                        .append(":\n");
             }
             section = own;
             text.append("## ").append(key.prose()).append(" (").append(key.kind());
             text.append(key.reloadable() ? "; can be reloaded)\n" : ")\n");
-            text.append(own.isEmpty() ? "#" : "#  ")
+            text.append(given.containsKey(key) ? "" : "#")
+                    .append(own.isEmpty() ? "" : "  ")
                     .append(key.path().substring(dot + 1))
                     .append(": ");
-            text.append(key.initial().isEmpty() ? "[]" : key.initial()).append('\n');
+            text.append(given.getOrDefault(key, key.initial().isEmpty() ? "[]" : key.initial()))
+                    .append('\n');
         }
         return text.toString();
     }

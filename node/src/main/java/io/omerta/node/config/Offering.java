@@ -16,18 +16,22 @@ final class Offering {
     private Offering() {}
 
     static int count(String text) {
-        return number(text, COUNT_MAX);
+        return number(text, 1, COUNT_MAX);
+    }
+
+    static int countOrZero(String text) {
+        return number(text, 0, COUNT_MAX);
     }
 
     static int hours(String text) {
-        return number(text, HOURS_MAX);
+        return number(text, 1, HOURS_MAX);
     }
 
-    private static int number(String text, int max) {
-        if (text.matches("[0-9]{1,4}") && Integer.parseInt(text) >= 1 && Integer.parseInt(text) <= max) {
+    private static int number(String text, int min, int max) {
+        if (text.matches("[0-9]{1,4}") && Integer.parseInt(text) >= min && Integer.parseInt(text) <= max) {
             return Integer.parseInt(text);
         }
-        throw new IllegalArgumentException("it is a number from 1 to " + max);
+        throw new IllegalArgumentException("it is a number from " + min + " to " + max);
     }
 
     static long memory(String text) {
@@ -65,6 +69,11 @@ final class Offering {
             throw new IllegalArgumentException("a price is at most " + Amount.text(MoneyTerms.RATE_MAX) + " credits");
         }
         return micros;
+    }
+
+    /** Empty for all members. */
+    static Optional<List<String>> consumers(String text) {
+        return text.strip().equals("any") ? Optional.empty() : Optional.of(peers(text));
     }
 
     /** Names, short ids or public keys. */

@@ -18,8 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Serves {@code /healthz}, {@code /readyz} and {@code /metrics} to whatever supervises a node. Tells nothing else and takes
- * nothing.
+ * Serves {@code /healthz}, {@code /readyz} and {@code /metrics} to whatever supervises a node. Read-only.
  */
 public final class HttpStatus implements Closeable {
     private static final int OK = 200;
@@ -83,12 +82,40 @@ public final class HttpStatus implements Closeable {
         return new HttpStatus(server, clients);
     }
 
+    /** Also serves a page at {@code /}. Host names are refused, or a web site could read the page by DNS rebinding. */
+    public HttpStatus withPage(Supplier<String> html) {
+        server.createContext("/", exchange -> {
+            if (!exchange.getRequestURI().getPath().equals("/")) {
+                answer(exchange, 404, "not found; there are /, /healthz, /readyz and /metrics\n");
+            } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
+                exchange.getResponseHeaders().set("Allow", "GET, HEAD");
+                answer(exchange, 405, "this page is read-only\n");
+            } else if (!String.valueOf(exchange.getRequestHeaders().getFirst("Host"))
+                    .matches("(?i)(localhost|[0-9.]+|\\[[0-9a-f:.]+])(:[0-9]+)?")) {
+                answer(exchange, 403, "open this page by IP address or as localhost\n");
+            } else {
+                exchange.getResponseHeaders()
+                        .set(
+                                "Content-Security-Policy",
+                                "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'");
+                exchange.getResponseHeaders().set("Cache-Control", "no-store");
+                answer(exchange, OK, "text/html; charset=utf-8", html.get().getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        return this;
+    }
+
     private static void answer(HttpExchange exchange, int status, String text) throws IOException {
         answer(exchange, status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static void answer(HttpExchange exchange, int status, String type, byte[] content) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", type);
+        if (exchange.getRequestMethod().equals("HEAD")) {
+            exchange.sendResponseHeaders(status, -1);
+            exchange.close();
+            return;
+        }
         exchange.sendResponseHeaders(status, content.length);
         try (OutputStream body = exchange.getResponseBody()) {
             body.write(content);

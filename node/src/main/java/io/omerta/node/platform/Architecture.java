@@ -1,5 +1,10 @@
 package io.omerta.node.platform;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,5 +52,12 @@ public enum Architecture {
         return find(name)
                 .orElseThrow(
                         () -> new IllegalArgumentException("the architecture is amd64 or arm64, not \"" + name + "\""));
+    }
+
+    /** An uncompressed Linux kernel for arm64 has a magic number at byte 56; any other file counts as amd64. */
+    public static Architecture ofKernel(Path kernel) throws IOException {
+        try (InputStream in = Files.newInputStream(kernel)) {
+            return new String(in.readNBytes(60), StandardCharsets.ISO_8859_1).startsWith("ARMd", 56) ? ARM64 : AMD64;
+        }
     }
 }

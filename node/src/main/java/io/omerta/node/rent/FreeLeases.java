@@ -13,22 +13,20 @@ import java.util.Map;
  * most {@code machines.hours} beyond the last keepalive that the provider accepted. Guarded by its landlord.
  */
 final class FreeLeases {
-    /** More than any VM may take to come up. */
-    static final long BOOT_MILLIS = 600_000;
 
     /** The consumer ends a lease on time; the provider does so only for one that is away. */
     private static final long SLACK_MILLIS = 30_000;
 
     private static final class Lease {
-        final long hours;
+        final long termSeconds;
 
         /** The latest end that the provider has agreed to; 0 until the consumer knows that the VM runs. */
         long limitMillis;
 
         long untilMillis;
 
-        Lease(long hours, long untilMillis) {
-            this.hours = hours;
+        Lease(long termSeconds, long untilMillis) {
+            this.termSeconds = termSeconds;
             this.untilMillis = untilMillis;
         }
     }
@@ -41,8 +39,8 @@ final class FreeLeases {
     }
 
     /** Creates the VM of a reservation. */
-    void begin(Hash machine, long hours, long nowMillis) {
-        leases.put(machine, new Lease(hours, nowMillis + BOOT_MILLIS));
+    void begin(Hash machine, long termSeconds, long nowMillis) {
+        leases.put(machine, new Lease(termSeconds, nowMillis + Offer.BOOT_MILLIS));
         rentals.lend(machine);
     }
 
@@ -50,9 +48,9 @@ final class FreeLeases {
      * Answers a keepalive.
      *
      * @param seconds for which the VM is still wanted; 0 ends it
-     * @param renewedHours how far the lease may reach from now; 0 if it is not renewed any more
+     * @param renewedSeconds how far the lease may reach from now; 0 if it is not renewed any more
      */
-    Note keep(Hash machine, long seconds, long renewedHours, long nowMillis) {
+    Note keep(Hash machine, long seconds, long renewedSeconds, long nowMillis) {
         endOverdue(nowMillis);
         Lease lease = leases.get(machine);
         if (lease == null || seconds <= 0 || !rentals.isLent(machine)) {
@@ -63,15 +61,15 @@ final class FreeLeases {
         if (running == null) {
             return Note.about("lease");
         }
-        long hours = lease.limitMillis == 0 ? lease.hours : renewedHours;
-        lease.limitMillis = Math.max(lease.limitMillis, hours == 0 ? 0 : nowMillis + hours * 3_600_000);
+        long termSeconds = lease.limitMillis == 0 ? lease.termSeconds : renewedSeconds;
+        lease.limitMillis = Math.max(lease.limitMillis, termSeconds == 0 ? 0 : nowMillis + termSeconds * 1_000);
         long granted = Math.min(seconds, Math.max(0, lease.limitMillis - nowMillis + 999) / 1_000);
         lease.untilMillis = Math.min(lease.limitMillis, nowMillis + granted * 1_000) + SLACK_MILLIS;
         return Note.about("lease")
                 .with("key", ByteString.of(running.key().toByteArray()))
                 .with("made_of", running.madeOf())
                 .with("seconds", granted)
-                .with("renews", new Value.Bool(renewedHours > 0));
+                .with("renews", new Value.Bool(renewedSeconds > 0));
     }
 
     void endOverdue(long nowMillis) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The consumer's side of a free lease: no lock and no session. A keepalive says for how much longer the VM is wanted, and so starts,
- * renews and ends the lease. See {@link FreeLeases}.
+ * renews and ends the lease.
  */
 final class FreeRental implements Rental {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -159,7 +159,7 @@ final class FreeRental implements Rental {
 
     private void missed(long nowMillis) {
         conclude(Tenant.SILENT);
-        if (nowMillis > state.current.untilMillis() + FreeLeases.BOOT_MILLIS) {
+        if (nowMillis > state.current.untilMillis() + Offer.BOOT_MILLIS) {
             end("the lease ran out while the provider could not be reached");
         }
     }

@@ -1,6 +1,7 @@
 package io.omerta.node.rent;
 
 import io.omerta.node.machine.Image;
+import io.omerta.node.platform.Architecture;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -18,9 +19,9 @@ final class ImageNotes {
                 .toList());
     }
 
-    static Image read(List<Value> list) {
+    static Image read(Note note) {
         List<Image.Part> parts = new ArrayList<>();
-        for (Value value : list) {
+        for (Value value : note.list("parts")) {
             if (!(value instanceof ValueList part
                     && part.size() == 3
                     && part.get(0) instanceof Value.Int role
@@ -32,6 +33,16 @@ final class ImageNotes {
             }
             parts.add(new Image.Part(Image.Role.values()[(int) role.value()], hash, bytes.value()));
         }
-        return new Image(parts);
+        return new Image(parts, architecture(note));
+    }
+
+    static Note write(Note note, Image image) {
+        return note.with("parts", of(image))
+                .with("architecture", image.architecture().word());
+    }
+
+    /** Older programs name none, and know only amd64. */
+    static Architecture architecture(Note note) {
+        return note.text("architecture").isEmpty() ? Architecture.AMD64 : Architecture.parse(note.text("architecture"));
     }
 }

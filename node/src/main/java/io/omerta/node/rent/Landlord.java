@@ -8,16 +8,15 @@ import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.Order;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.QemuMachines;
+import io.omerta.node.platform.Architecture;
+import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -35,17 +34,13 @@ import org.jspecify.annotations.Nullable;
 public final class Landlord implements AutoCloseable {
 
     /** A lock must cover so much, or the machine would hardly be up. */
-    static final long SECONDS_MIN = 600;
+    static final long SECONDS_MIN = Offer.SECONDS_MIN;
 
     /** A lock outlasts its machine's hours by the time to boot, and by what clocks may differ. */
-    private static final long BEYOND_HOURS_MILLIS = MeteredPayment.START_MILLIS + 120_000;
+    private static final long BEYOND_HOURS_MILLIS = Offer.BOOT_MILLIS + 120_000;
 
     private static final String TOO_SHORT = "it pays for less than ten minutes";
     private static final long HOUR_SECONDS = 3_600;
-    static final long RATE_MAX = MoneyTerms.RATE_MAX;
-
-    /** Of promises that nothing has come of: they take no place, so anybody can have any number. */
-    private static final int FAILED_MAX = 256;
 
     /** Gives what machines wrote to their consoles last. */
     @FunctionalInterface
@@ -59,7 +54,7 @@ public final class Landlord implements AutoCloseable {
     private final QemuCheck check;
     private final PartFetch fetch;
 
-    private final Map<Hash, Promise> promises = new LinkedHashMap<>();
+    private final Promises promises = new Promises();
 
     /** A thread for each open promise, so that a consumer that sends nothing holds up nobody else. */
     private final ExecutorService fetching = Executors.newCachedThreadPool(task -> {
@@ -68,6 +63,7 @@ public final class Landlord implements AutoCloseable {
         return thread;
     });
 
+    private @Nullable PeerId owner;
     private @Nullable Rentals rentals;
     private @Nullable FreeLeases leases;
     private @Nullable RenewalOffers renewals;
@@ -93,6 +89,7 @@ public final class Landlord implements AutoCloseable {
             Rentals theirRentals, Consoles theirConsoles, Supplier<QemuMachines.Speed> theirSpeed) {
         speed = theirSpeed;
         rentals = theirRentals;
+        promises.open(theirRentals);
         leases = new FreeLeases(theirRentals);
         renewals = new RenewalOffers(theirRentals);
         consoles = theirConsoles;
@@ -112,7 +109,7 @@ public final class Landlord implements AutoCloseable {
     @Nullable
     Note answer(PeerId from, Note question) throws IOException {
         return switch (question.about()) {
-            case "offers" -> offer(from, question.truth("leases"));
+            case "offers" -> offer(from, question);
             case "lease" -> lease(from, question);
             case "reserve" -> reserve(from, question);
             case "renew", "renewal_state" -> renewal(from, question);
@@ -123,62 +120,58 @@ public final class Landlord implements AutoCloseable {
         };
     }
 
-    /** @param knowsLeases an older program does not, and is offered the usual price */
-    private synchronized Note offer(PeerId from, boolean knowsLeases) {
-        OfferTerms offered = terms.get();
+    private OfferTerms termsFor(PeerId consumer) {
+        return consumer.equals(owner) ? terms.get().forOwner() : terms.get();
+    }
+
+    /** Older programs read only the price of the largest VM, know no free leases, and take every offer for amd64. */
+    private synchronized Note offer(PeerId from, Note question) {
+        OfferTerms offered = termsFor(from);
         if (!offered.excludes(from).isEmpty()) {
             return Note.refusal(offered.excludes(from));
         }
-        boolean isFree = knowsLeases && offered.isFreeFor(from);
+        boolean isAmd64 = check.architecture() == Architecture.AMD64;
+        if (!isAmd64 && !question.truth("architectures")) {
+            return Note.refusal("it runs only " + check.architecture().word());
+        }
+        boolean isFree = question.truth("leases") && offered.isFreeFor(from);
         QemuMachines.Speed known = speed.get();
-        long free = Math.min(offered.count() - taken(), capacity.places(promised()));
-        MachineSize largest = capacity.without(images, promised()).stock(offered.size(), promised());
+        long free = Math.min(offered.count() - promises.taken(), capacity.places(promises.promised()));
+        MachineSize largest = capacity.without(images, promises.promised()).stock(offered.size(), promises.promised());
         return Note.about("offer")
                 .with("accelerator", known.accelerator())
+                .with("architecture", check.architecture().word())
                 .with("boot_millis", known.bootMillis())
-                .with("cloud", Value.Bool.TRUE)
+                .with("cloud", new Value.Bool(isAmd64))
                 .with("free", Math.max(0, free))
                 .with("cpus", largest.cpus())
                 .with("memory", largest.memoryBytes())
                 .with("scratch", largest.scratchBytes())
                 .with("hours", offered.hours())
-                .with("micros_per_hour", isFree ? 0 : offered.microsPerHour())
+                .with("seconds_left", offered.availability().secondsLeft())
+                .with("micros_per_hour", isFree ? 0 : offered.price().microsFor(largest))
+                .with("base_micros", offered.price().baseMicros())
+                .with("cpu_micros", offered.price().cpuMicros())
+                .with("gib_micros", offered.price().gibMicros())
                 .with("lease", new Value.Bool(isFree))
                 .with("networks", Value.Bool.TRUE)
                 .with("renews", new Value.Bool(offered.renews()))
-                .with("confined", check.weakness().isEmpty() ? Value.Bool.TRUE : Value.Bool.FALSE);
+                .with("confined", new Value.Bool(check.weakness().isEmpty()));
     }
 
-    /** Machines that are there or promised. */
-    private int taken() {
-        forgetOld();
-        return present().size()
-                + (int) promises.values().stream().filter(Promise::isOpen).count();
+    /** Whether a peer gets an offer now. */
+    synchronized boolean serves(PeerId consumer) {
+        return termsFor(consumer).excludes(consumer).isEmpty();
     }
 
-    private List<Hash> present() {
-        return rentals == null ? List.of() : rentals.present();
-    }
-
-    private void forgetOld() {
-        long now = System.nanoTime();
-        List<Hash> present = present();
-        present.forEach(session -> {
-            Promise promise = promises.get(session);
-            if (promise != null) {
-                promise.used = true;
-            }
-        });
-        promises.entrySet().removeIf(entry -> entry.getValue().until - now < 0 && !present.contains(entry.getKey()));
-        List<Promise> failed = promises.values().stream()
-                .filter(promise -> !promise.used && !promise.isOpen())
-                .toList();
-        promises.values().removeAll(failed.subList(0, Math.max(0, failed.size() - FAILED_MAX)));
+    /** Names this node, which uses its own VMs free. */
+    synchronized void belongTo(PeerId self) {
+        owner = self;
     }
 
     private synchronized Note reserve(PeerId from, Note question) {
         Hash session = question.hash("session");
-        OfferTerms offered = terms.get();
+        OfferTerms offered = termsFor(from);
         Order order;
         try {
             order = new Order(
@@ -187,7 +180,7 @@ public final class Landlord implements AutoCloseable {
                             Math.toIntExact(question.number("cpus")),
                             question.number("memory"),
                             question.number("scratch")),
-                    ImageNotes.read(question.list("parts")),
+                    ImageNotes.read(question),
                     question.text("ssh"),
                     Math.toIntExact(question.number("number", Order.ALONE)));
         } catch (IllegalArgumentException | ArithmeticException e) {
@@ -214,8 +207,12 @@ public final class Landlord implements AutoCloseable {
         if (rentals == null || !offered.excludes(from).isEmpty()) {
             return rentals == null ? "it is starting" : offered.excludes(from);
         }
-        if (promises.containsKey(session) || rentals.isRenewal(session)) {
+        if (promises.get(session) != null || rentals.isRenewal(session)) {
             return "there is a machine for this session already";
+        }
+        if (order.image().architecture() != check.architecture()) {
+            return "it runs " + check.architecture().word() + ", and the image is for "
+                    + order.image().architecture().word();
         }
         String unfit = offered.refusal(order, capacity.limit(offered.size()));
         if (!unfit.isEmpty()) {
@@ -224,14 +221,18 @@ public final class Landlord implements AutoCloseable {
         if (question.number("seconds") > offered.hours() * HOUR_SECONDS) {
             return "its sessions last at most " + offered.hours() + " h";
         }
-        long price = question.number("micros_per_hour");
-        if (price == 0 ? !offered.isFreeFor(from) : price < offered.microsPerHour() || offered.microsPerHour() == 0) {
-            return "its price is " + Amount.text(offered.microsPerHour()) + " credits an hour";
+        if (question.number("seconds") > offered.seconds()) {
+            return "it closes in " + offered.seconds() / 60 + " min";
         }
-        if (taken() >= offered.count()) {
+        long price = question.number("micros_per_hour");
+        long asked = offered.price().microsFor(order.size());
+        if (price == 0 ? !offered.isFreeFor(from) : price < asked || asked == 0) {
+            return "its price is " + Amount.text(asked) + " credits an hour";
+        }
+        if (promises.taken() >= offered.count()) {
             return "all of its machines are taken";
         }
-        return capacity.makeRoom(order, promised(), images);
+        return capacity.makeRoom(order, promises.promised(), images);
     }
 
     /** A renewal needs no further place, but the VM must fit what is offered now. */
@@ -239,16 +240,16 @@ public final class Landlord implements AutoCloseable {
         PeerId consumer = promise.order.consumer();
         boolean isSameKind = promise.microsPerHour == 0 ? offered.isFreeFor(consumer) : offered.microsPerHour() > 0;
         return offered.renews()
-                        && offered.serves(consumer)
+                        && offered.excludes(consumer).isEmpty()
                         && isSameKind
-                        && present().size() <= offered.count()
+                        && promises.present().size() <= offered.count()
                 ? offered.refusal(promise.order, capacity.limit(offered.size()))
                 : "it does not renew this rental";
     }
 
     private synchronized Note lease(PeerId from, Note question) {
         Hash machine = question.hash("session");
-        Promise promise = machine == null ? null : promise(machine, from);
+        Promise promise = machine == null ? null : promises.promise(machine, from);
         if (leases == null || machine == null || promise == null || promise.microsPerHour > 0) {
             return Note.refusal("it has no such lease of yours");
         }
@@ -257,13 +258,13 @@ public final class Landlord implements AutoCloseable {
             fail(promise, "its consumer has given the reservation back");
         } else if (promise.isOpen() && promise.ready && !promise.leased) {
             promise.leased = true;
-            leases.begin(machine, promise.hours, nowMillis.getAsLong());
+            leases.begin(machine, promise.seconds, nowMillis.getAsLong());
         }
-        OfferTerms offered = terms.get();
+        OfferTerms offered = termsFor(from);
         return leases.keep(
                 machine,
                 seconds,
-                refusesRenewal(promise, offered).isEmpty() ? offered.hours() : 0,
+                refusesRenewal(promise, offered).isEmpty() ? offered.seconds() : 0,
                 nowMillis.getAsLong());
     }
 
@@ -285,28 +286,19 @@ public final class Landlord implements AutoCloseable {
         }
         Hash machine = question.hash("machine");
         Hash session = question.hash("session");
-        Promise promise = machine == null ? null : promise(machine, from);
+        Promise promise = machine == null ? null : promises.promise(machine, from);
         if (renewals == null
                 || machine == null
                 || promise == null
                 || session == null
-                || promises.containsKey(session)) {
+                || promises.get(session) != null) {
             return RenewalOffers.refusal("it has no such VM of yours");
         }
-        OfferTerms offered = terms.get();
+        OfferTerms offered = termsFor(from);
         String refusal = refusesRenewal(promise, offered);
         return refusal.isEmpty()
-                ? renewals.reserve(from, machine, session, question.number("micros_per_hour"), offered)
+                ? renewals.reserve(promise.order, machine, session, question.number("micros_per_hour"), offered)
                 : RenewalOffers.refusal(refusal);
-    }
-
-    /** What takes memory and disk, or will. */
-    private List<Order> promised() {
-        List<Hash> present = present();
-        return promises.entrySet().stream()
-                .filter(entry -> entry.getValue().isOpen() || present.contains(entry.getKey()))
-                .map(entry -> entry.getValue().order)
-                .toList();
     }
 
     private void fetch(Promise promise) {
@@ -336,7 +328,7 @@ public final class Landlord implements AutoCloseable {
 
     /** Frees the place of a machine that its consumer will not lock for. */
     private synchronized Note cancel(PeerId from, Note question) {
-        forgetOld();
+        promises.forgetOld();
         Promise promise = promises.get(question.hash("session"));
         if (promise != null && promise.order.consumer().equals(from) && promise.isOpen()) {
             fail(promise, "its consumer has given the reservation back");
@@ -379,7 +371,7 @@ public final class Landlord implements AutoCloseable {
      * @return why not, or an empty text
      */
     public synchronized String refusesLock(PeerId from, Hash session, long amountMicros, long microsPerHour) {
-        Promise promise = promise(session, from);
+        Promise promise = promises.promise(session, from);
         if (promise == null || promise.microsPerHour == 0) {
             return "no machine is reserved for it";
         }
@@ -387,28 +379,23 @@ public final class Landlord implements AutoCloseable {
             return "the price is " + Amount.text(promise.microsPerHour) + " credits an hour, not "
                     + Amount.text(microsPerHour);
         }
-        if (microsPerHour > RATE_MAX) {
+        if (microsPerHour > MoneyTerms.RATE_MAX) {
             return "nobody pays so much";
         }
-        if (amountMicros < Credits.price(microsPerHour, SECONDS_MIN)) {
+        if (amountMicros < Credits.price(microsPerHour, Offer.SECONDS_MIN)) {
             return TOO_SHORT;
         }
         promise.paidSeconds = (long) (amountMicros / (double) microsPerHour * HOUR_SECONDS);
         return promise.trouble;
     }
 
-    private @Nullable Promise promise(Hash session, PeerId consumer) {
-        forgetOld();
-        Promise promise = promises.get(session);
-        return promise != null && promise.order.consumer().equals(consumer) ? promise : null;
-    }
-
     /** What was promised for a first session or a renewal. */
     private Optional<RenewalOffers.Quote> quote(Hash session) {
-        forgetOld();
+        promises.forgetOld();
         Promise promise = promises.get(session);
         if (promise != null) {
-            return Optional.of(new RenewalOffers.Quote(promise.order.consumer(), promise.microsPerHour, promise.hours))
+            return Optional.of(
+                            new RenewalOffers.Quote(promise.order.consumer(), promise.microsPerHour, promise.seconds))
                     .filter(quote -> quote.microsPerHour() > 0);
         }
         return renewals == null ? Optional.empty() : renewals.quote(session);
@@ -417,7 +404,7 @@ public final class Landlord implements AutoCloseable {
     /** Why so little is not worth the machine that was promised for a session, whoever brings the lock, or an empty text. */
     synchronized String refusesAmount(Hash session, long amountMicros) {
         return quote(session)
-                        .filter(quote -> amountMicros < Credits.price(quote.microsPerHour(), SECONDS_MIN))
+                        .filter(quote -> amountMicros < Credits.price(quote.microsPerHour(), Offer.SECONDS_MIN))
                         .isPresent()
                 ? TOO_SHORT
                 : "";
@@ -425,11 +412,11 @@ public final class Landlord implements AutoCloseable {
 
     /** Whether the machine that was promised for this very session can still be made, for a lock that lasts so long. */
     synchronized boolean awaits(Hash session, PeerId consumer, long lastingMillis) {
-        Promise promise = promise(session, consumer);
+        Promise promise = promises.promise(session, consumer);
         return (promise == null || (promise.isOpen() && promise.ready))
                 && quote(session)
                         .filter(quote -> quote.consumer().equals(consumer)
-                                && lastingMillis <= quote.hours() * HOUR_SECONDS * 1_000 + BEYOND_HOURS_MILLIS)
+                                && lastingMillis <= quote.seconds() * 1_000 + BEYOND_HOURS_MILLIS)
                         .isPresent();
     }
 
@@ -441,41 +428,27 @@ public final class Landlord implements AutoCloseable {
                 .findAny();
     }
 
-    /** The sessions of version 1 whose machines have run for as long as was paid for. */
+    /** The sessions of protocol v1 whose VMs have run for as long as was paid for. */
     public synchronized List<Hash> paidOut() {
-        long now = System.nanoTime();
-        List<Hash> over = new ArrayList<>();
-        promises.forEach((session, promise) -> {
-            if (promise.paidSeconds > 0 && rentals != null && rentals.isRunning(session)) {
-                promise.runningSince = promise.runningSince == 0 ? now : promise.runningSince;
-                if (now - promise.runningSince > promise.paidSeconds * 1_000_000_000) {
-                    over.add(session);
-                }
-            }
-        });
-        return over;
+        return promises.paidOut();
+    }
+
+    synchronized List<HostedVm> hosted() {
+        return promises.hosted();
     }
 
     /** What is rented out or promised now. */
-    public synchronized List<Note> rented() {
-        forgetOld();
-        List<Hash> present = present();
-        List<Note> rented = new ArrayList<>();
-        promises.forEach((session, promise) -> {
-            boolean running = rentals != null && rentals.isRunning(session);
-            boolean isPresent = present.contains(session);
-            if (isPresent || promise.isOpen()) {
-                rented.add(Note.about("machine")
-                        .with("session", session.toHex())
-                        .with("consumer", promise.order.consumer().toHex())
-                        .with("state", running ? "running" : isPresent ? "coming or going" : "reserved")
-                        .with("cpus", promise.order.size().cpus())
-                        .with("memory", promise.order.size().memoryBytes())
-                        .with("seconds", (System.nanoTime() - promise.began) / 1_000_000_000)
-                        .with("running", running ? Value.Bool.TRUE : Value.Bool.FALSE));
-            }
-        });
-        return rented;
+    public List<Note> rented() {
+        return hosted().stream()
+                .map(vm -> Note.about("machine")
+                        .with("session", vm.session().toHex())
+                        .with("consumer", vm.consumer().toHex())
+                        .with("state", vm.state())
+                        .with("cpus", vm.size().cpus())
+                        .with("memory", vm.size().memoryBytes())
+                        .with("seconds", vm.seconds())
+                        .with("running", new Value.Bool(vm.runs())))
+                .toList();
     }
 
     @Override

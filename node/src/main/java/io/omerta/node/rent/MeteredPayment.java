@@ -2,12 +2,14 @@ package io.omerta.node.rent;
 
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
+import io.omerta.node.rent.payment.FundsForecast;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
@@ -20,6 +22,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +42,6 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     private static final String CLOSING = ShippedTransactions.CLOSING.id();
 
     private static final long HOUR_MILLIS = 3_600_000;
-
-    /** What a machine may need to come up, beyond what it is used. */
-    static final long START_MILLIS = 600_000;
 
     static final String NO_MONEY = "the account cannot spend so much";
 
@@ -112,7 +112,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                         purchase.provider(),
                         new Value.Int(purchase.amountMicros()),
                         new Value.Int(purchase.microsPerHour()),
-                        new Value.Timestamp(peer.nowMillis() + usedMillis + START_MILLIS),
+                        new Value.Timestamp(peer.nowMillis() + usedMillis + Offer.BOOT_MILLIS),
                         meters));
     }
 
@@ -132,7 +132,18 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     @Override
     public String obstacle() {
-        return ofMoney(AbsentPeers::witnesses).orElse("");
+        return peer.listening()
+                .map(state -> "this node cannot pay yet: " + state.meaning())
+                .or(() -> ofMoney(AbsentPeers::witnesses))
+                .orElse("");
+    }
+
+    @Override
+    public Optional<String> shortfall(long amountMicros) {
+        return ofMoney(money -> FundsForecast.shortfall(
+                        Wallet.of(money), amountMicros, peer.nowMillis() / 1_000, ZoneId.systemDefault()))
+                .flatMap(Function.identity())
+                .map(why -> NO_MONEY + ": " + why);
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.omerta.node.rent;
 
 import io.omerta.node.machine.QemuMachines;
+import io.omerta.node.platform.Architecture;
+import io.omerta.node.rent.offer.HourlyPrice;
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 
@@ -13,6 +16,8 @@ import java.util.List;
  * @param cloudImages whether its program knows them
  * @param confined whether the machine's program is kept from everything else on the provider's computer
  * @param renews whether a VM can go on beyond {@code hours}, in further sessions
+ * @param microsPerHour the price of the largest VM
+ * @param secondsLeft until the provider's hours end for the day
  */
 public record Offer(
         PeerId provider,
@@ -27,7 +32,19 @@ public record Offer(
         boolean confined,
         QemuMachines.Speed speed,
         double roundTripMillis,
-        boolean renews) {
+        boolean renews,
+        HourlyPrice price,
+        Architecture architecture,
+        long secondsLeft) {
+    /** A lock must cover so much, or the VM would hardly be up. */
+    static final long SECONDS_MIN = 600;
+
+    /** More than any VM may take to boot. */
+    static final long BOOT_MILLIS = 600_000;
+
+    /** What all answers about a renewal are about, refusals too. An older program's refusal lacks it. */
+    static final String RENEWAL = "renewal";
+
     private static final long SESSION_HOURS_MAX = 24;
 
     /** Without a limit of its own, a consumer pays so many times what the cheapest asks, or what is usual. */
@@ -62,10 +79,15 @@ public record Offer(
                 confined,
                 speed,
                 roundTripMillis,
-                false);
+                false,
+                HourlyPrice.flat(microsPerHour),
+                Architecture.AMD64,
+                Long.MAX_VALUE);
     }
 
     static Offer of(PeerId provider, Note answer, double roundTripMillis) {
+        HourlyPrice bySize =
+                new HourlyPrice(answer.number("base_micros"), answer.number("cpu_micros"), answer.number("gib_micros"));
         return new Offer(
                 provider,
                 answer.number("free"),
@@ -81,12 +103,20 @@ public record Offer(
                         answer.text("accelerator").matches("[a-z]{1,8}") ? answer.text("accelerator") : "",
                         answer.number("boot_millis")),
                 roundTripMillis,
-                answer.truth("renews"));
+                answer.truth("renews"),
+                bySize.isFlat() || answer.truth("lease") ? HourlyPrice.flat(answer.number("micros_per_hour")) : bySize,
+                ImageNotes.architecture(answer),
+                answer.number("seconds_left", Long.MAX_VALUE));
     }
 
     /** The longest session with a provider that offers so many hours. */
     static long sessionSeconds(long hours) {
         return Math.min(hours, SESSION_HOURS_MAX) * 3_600;
+    }
+
+    /** What an hour of a VM costs. */
+    long microsFor(Wish wish) {
+        return price.microsFor(wish.size());
     }
 
     /** How much of a wish the first lock covers. */
@@ -96,7 +126,7 @@ public record Offer(
 
     /** Whether it is free, or a lock could be made for it. */
     boolean isPossible() {
-        return microsPerHour >= 0 && microsPerHour <= Landlord.RATE_MAX && hours > 0;
+        return microsPerHour >= 0 && microsPerHour <= MoneyTerms.RATE_MAX && price.isValid() && hours > 0;
     }
 
     /**
@@ -109,7 +139,7 @@ public record Offer(
         }
         long cheapest = offers.stream()
                 .filter(offer -> offer.wouldSuit(wish))
-                .mapToLong(Offer::microsPerHour)
+                .mapToLong(offer -> offer.microsFor(wish))
                 .min()
                 .orElse(0);
         return wish.atMost(DEARER_MAX * Math.max(cheapest, USUAL_MICROS_PER_HOUR));
@@ -120,7 +150,7 @@ public record Offer(
         Wish bounded = bound(wish, offers);
         return offers.stream()
                 .filter(offer -> offer.wouldSuit(bounded))
-                .mapToLong(Offer::microsPerHour)
+                .mapToLong(offer -> offer.microsFor(wish))
                 .max()
                 .orElse(bounded.microsPerHourMax());
     }
@@ -140,8 +170,15 @@ public record Offer(
         if (!wish.from().isEmpty() && !wish.from().contains(provider)) {
             return "is another provider's";
         }
-        if (microsPerHour > wish.microsPerHourMax()) {
-            return "costs " + Amount.text(microsPerHour) + " credits an hour";
+        String needed = wish.start().architecture();
+        if (!needed.isEmpty() && !needed.equals(architecture.word())) {
+            return "runs " + architecture.word() + " where " + needed + " is needed";
+        }
+        if (secondsLeft < wish.seconds()) {
+            return "closes in " + secondsLeft / 60 + " min, before the end of --time";
+        }
+        if (microsFor(wish) > wish.microsPerHourMax()) {
+            return "costs " + Amount.text(microsFor(wish)) + " credits an hour";
         }
         if (cpus < wish.size().cpus()) {
             return "has " + cpus + " processors";

@@ -14,14 +14,16 @@ final class OfferSurvey {
 
     private OfferSurvey() {}
 
-    /** The offers of all peers that can be reached; the cheapest first, then the nearest. */
+    /** The offers of all peers that can be reached; the cheapest first, then the nearest, but another's before this node's own. */
     static List<Offer> of(Tenant.Ports ports) {
         List<CompletableFuture<Optional<Offer>>> asked =
                 ports.neighbours().get().stream().map(peer -> ask(ports, peer)).toList();
         return asked.stream()
                 .flatMap(answer -> answer.join().stream())
                 .filter(Offer::isPossible)
-                .sorted(Comparator.comparingLong(Offer::microsPerHour).thenComparingDouble(Offer::roundTripMillis))
+                .sorted(Comparator.comparingLong(Offer::microsPerHour)
+                        .thenComparing(offer -> offer.provider().equals(ports.self()))
+                        .thenComparingDouble(Offer::roundTripMillis))
                 .toList();
     }
 
@@ -29,7 +31,13 @@ final class OfferSurvey {
     private static CompletableFuture<Optional<Offer>> ask(Tenant.Ports ports, PeerId peer) {
         long began = System.nanoTime();
         return ports.asking()
-                .ask(peer, Note.about("offers").with("leases", Value.Bool.TRUE).encode(), PATIENCE)
+                .ask(
+                        peer,
+                        Note.about("offers")
+                                .with("leases", Value.Bool.TRUE)
+                                .with("architectures", Value.Bool.TRUE)
+                                .encode(),
+                        PATIENCE)
                 .thenApply(answer -> Optional.ofNullable(Note.read(answer))
                         .filter(note -> note.about().equals("offer"))
                         .filter(note -> note.truth("lease") == (note.number("micros_per_hour") == 0))

@@ -1,40 +1,63 @@
 package io.omerta.node.rent;
 
-import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.availability.Availability;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.Order;
+import io.omerta.node.rent.offer.Audience;
+import io.omerta.node.rent.offer.HourlyPrice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a provider rents out, and to whom.
  *
- * @param count machines at once
+ * @param count VMs at once
  * @param size of the largest
  * @param hours longest session
- * @param microsPerHour price of a machine of any size
- * @param consumers whom to serve; nobody named means everybody
  * @param parts of images that may run, by hash; none named means all
  * @param renews whether a running VM may go on in another session
- * @param freeFor who gets free leases, by key or short id; at a price of 0 everybody does
  */
 public record OfferTerms(
         int count,
         MachineSize size,
         int hours,
-        long microsPerHour,
-        List<PeerId> consumers,
+        HourlyPrice price,
+        Audience audience,
         List<Hash> parts,
         boolean renews,
-        List<String> freeFor) {
+        Availability availability) {
     public OfferTerms {
-        consumers = List.copyOf(consumers);
         parts = List.copyOf(parts);
-        freeFor = List.copyOf(freeFor);
     }
 
-    /** Terms with one price for all. */
+    /** One price for all sizes, at any time. No consumers means all members. */
+    public OfferTerms(
+            int count,
+            MachineSize size,
+            int hours,
+            long microsPerHour,
+            List<PeerId> consumers,
+            List<Hash> parts,
+            boolean renews,
+            List<String> freeFor) {
+        this(
+                count,
+                size,
+                hours,
+                HourlyPrice.flat(microsPerHour),
+                new Audience(
+                        Optional.of(consumers.stream().map(PeerId::toHex).toList())
+                                .filter(keys -> !keys.isEmpty()),
+                        freeFor,
+                        true),
+                parts,
+                renews,
+                Availability.ALWAYS);
+    }
+
+    /** The same without free leases. */
     public OfferTerms(
             int count,
             MachineSize size,
@@ -46,10 +69,20 @@ public record OfferTerms(
         this(count, size, hours, microsPerHour, consumers, parts, renews, List.of());
     }
 
-    /** Terms that allow renewals. */
+    /** The same with renewals. */
     public OfferTerms(
             int count, MachineSize size, int hours, long microsPerHour, List<PeerId> consumers, List<Hash> parts) {
         this(count, size, hours, microsPerHour, consumers, parts, true);
+    }
+
+    /** The price of the largest VM. */
+    public long microsPerHour() {
+        return price.microsFor(size);
+    }
+
+    /** The longest session that can start now. */
+    long seconds() {
+        return Math.min(hours * 3_600L, availability.secondsLeft());
     }
 
     /** Why an order is too large, or its image not allowed; or an empty text. */
@@ -67,29 +100,34 @@ public record OfferTerms(
     }
 
     /** The same without any VM or renewal. */
-    OfferTerms withdrawn() {
-        return new OfferTerms(0, size, hours, microsPerHour, consumers, parts, false, freeFor);
+    public OfferTerms withdrawn() {
+        return new OfferTerms(0, size, hours, price, audience, parts, false, availability);
     }
 
-    /** Why a consumer gets no offer, or an empty text. */
+    public OfferTerms during(Availability now) {
+        return new OfferTerms(count, size, hours, price, audience, parts, renews, now);
+    }
+
+    /** What the node offers itself: any image, free, and whatever the hour, battery or load. */
+    OfferTerms forOwner() {
+        return audience.owner()
+                ? new OfferTerms(
+                        count, size, hours, HourlyPrice.flat(0), Audience.ALL, List.of(), renews, Availability.ALWAYS)
+                : withdrawn();
+    }
+
+    /** Why a consumer gets no offer, or an empty text. It does not tell what the owner is doing. */
     String excludes(PeerId consumer) {
-        return count == 0 ? "its owner has paused it" : serves(consumer) ? "" : "it does not serve you";
+        return count == 0 || !availability.isOpen()
+                ? "its owner has paused it"
+                : serves(consumer) ? "" : "it does not serve you";
     }
 
     boolean isFreeFor(PeerId consumer) {
-        return microsPerHour == 0
-                || freeFor.contains(consumer.toHex())
-                || freeFor.contains(ShortPeerId.of(consumer).hex());
-    }
-
-    /** The entries of {@link #freeFor} that are neither a key nor a short id. */
-    List<String> unknownNames() {
-        return freeFor.stream()
-                .filter(name -> !name.matches("[0-9a-f]{16}|[0-9a-f]{64}"))
-                .toList();
+        return price.isFree() || audience.isFreeFor(consumer);
     }
 
     boolean serves(PeerId consumer) {
-        return consumers.isEmpty() || consumers.contains(consumer);
+        return audience.includes(consumer);
     }
 }

@@ -11,6 +11,8 @@ import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.QemuMachines;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
+import io.omerta.node.platform.Architecture;
+import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.swarm.Jobs;
 import io.omerta.node.tunnel.Traffic;
 import io.omerta.node.tunnel.Tunnels;
@@ -33,9 +35,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Everything about machines in a node: what it rents out, what it has rented, and the questions of others about both. */
@@ -54,6 +58,8 @@ public final class Office implements ComputePort, AutoCloseable {
      * @param connected whether a peer can be reached
      * @param neighbours the peers that can be
      * @param log takes a line for whoever runs the node
+     * @param architecture of the VMs that it provides
+     * @param ids the short id of the peer that has a name
      */
     public record Setup(
             Kind kind,
@@ -62,12 +68,35 @@ public final class Office implements ComputePort, AutoCloseable {
             Names names,
             Predicate<PeerId> connected,
             Supplier<List<PeerId>> neighbours,
-            Consumer<String> log) {}
+            Consumer<String> log,
+            Architecture architecture,
+            Function<String, Optional<String>> ids) {
+        /** For this computer's architecture, and peers without names. */
+        public Setup(
+                Kind kind,
+                Path folder,
+                Supplier<OfferTerms> offered,
+                Names names,
+                Predicate<PeerId> connected,
+                Supplier<List<PeerId>> neighbours,
+                Consumer<String> log) {
+            this(
+                    kind,
+                    folder,
+                    offered,
+                    names,
+                    connected,
+                    neighbours,
+                    log,
+                    Architecture.host(),
+                    name -> Optional.empty());
+        }
+    }
 
     private static final int ANSWERS_AT_ONCE = 4;
 
     private final Setup setup;
-    private final OfferPause pause;
+    private final SharedImage sharedImage;
     private final ImageStore images;
     private final Tunnels tunnels;
     private final ProcessMachines processes;
@@ -77,7 +106,9 @@ public final class Office implements ComputePort, AutoCloseable {
     private final ExecutorService answering = Executors.newFixedThreadPool(ANSWERS_AT_ONCE, task -> daemon(task));
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> daemon(task));
     private volatile LongSupplier nowMillis = System::currentTimeMillis;
-    private List<String> unknownNames = List.of();
+    private volatile @Nullable PeerId self;
+    private volatile boolean takesOnlyLeases;
+    private boolean isClosed;
     private volatile @Nullable UdpMesh mesh;
     private volatile @Nullable Tenant tenant;
     private volatile @Nullable Jobs jobs;
@@ -85,21 +116,25 @@ public final class Office implements ComputePort, AutoCloseable {
 
     private Office(Setup setup, SessionBook book) throws IOException {
         this.setup = setup;
-        this.pause = new OfferPause(setup.folder());
+
         this.images = new ImageStore(setup.folder().resolve("images"));
         images.forgetHalfReceived();
+        this.sharedImage = new SharedImage(images, setup.architecture(), setup.log());
         this.tunnels = new Tunnels(this::carry);
         Files.deleteIfExists(diskDraft());
         if (setup.kind() == Kind.QEMU) {
-            QemuCheck check = QemuCheck.find();
-            Landlord mine = new Landlord(this::offered, check, images, this::ask, Capacity.ofThisComputer(images));
+            QemuCheck check = QemuCheck.find(setup.architecture());
+            Landlord mine = new Landlord(setup.offered(), check, images, this::ask, Capacity.ofThisComputer(images));
             this.qemu = new QemuMachines(check, tunnels, images, mine::order);
             this.landlord = mine;
         } else {
             this.qemu = null;
             this.landlord = null;
         }
-        this.processes = new ProcessMachines(() -> offered().count());
+        this.processes =
+                new ProcessMachines(() -> setup.offered().get().availability().isOpen()
+                        ? setup.offered().get().count()
+                        : 0);
         this.rentals = setup.kind() == Kind.NONE ? null : rentals(qemu == null ? processes : qemu);
         if (rentals != null) {
             book.listen(rentals);
@@ -107,12 +142,6 @@ public final class Office implements ComputePort, AutoCloseable {
         if (landlord != null && rentals != null && qemu != null) {
             landlord.open(rentals, qemu::console, qemu::speed);
         }
-    }
-
-    private OfferTerms offered() {
-        return pause.isOn()
-                ? setup.offered().get().withdrawn()
-                : setup.offered().get();
     }
 
     private Path diskDraft() {
@@ -147,6 +176,9 @@ public final class Office implements ComputePort, AutoCloseable {
     }
 
     private CompletableFuture<byte[]> ask(PeerId peer, byte[] question, Duration patience) {
+        if (peer.equals(self)) {
+            return CompletableFuture.supplyAsync(() -> answered(peer, question), answering);
+        }
         UdpMesh open = mesh;
         return open == null
                 ? CompletableFuture.failedFuture(new IOException("the node is still starting"))
@@ -207,34 +239,60 @@ public final class Office implements ComputePort, AutoCloseable {
      *
      * @param socket by which the owner's commands come
      */
-    public void serve(UdpMesh opened, LivePeer peer, PeerId self, Path socket) throws IOException {
+    public synchronized void serve(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
+        if (rentals != null) {
+            rentals.serve(peer::command);
+        }
+        takesOnlyLeases = false;
+        if (tenant == null && !isClosed) {
+            openDesk(opened, peer, own, socket);
+        }
+    }
+
+    /**
+     * Lets a provider that has no neighbours use its own VMs. Its peer does not act until it has one, and a free lease needs no peer.
+     * Does nothing while paid rentals are on record, since only the peer knows their state.
+     */
+    public synchronized void serveAlone(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
+        if (landlord != null
+                && tenant == null
+                && !isClosed
+                && Rented.readAll(setup.folder().resolve("rented")).stream()
+                        .allMatch(rented -> rented.microsPerHour() == 0)) {
+            takesOnlyLeases = true;
+            openDesk(opened, peer, own, socket);
+        }
+    }
+
+    private void openDesk(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
         mesh = opened;
+        self = own;
+        tunnels.loopBack(own);
         nowMillis = peer::nowMillis;
         if (landlord != null) {
+            landlord.belongTo(own);
             landlord.goBy(peer::nowMillis);
         }
-        if (rentals != null && pause.isOn()) {
-            setup.log().accept("this node offers no VMs until \"omerta node resume\"");
-        }
+
         Tenant mine = new Tenant(
                 new Tenant.Ports(
-                        self,
+                        own,
                         Payments.of(peer, setup.connected()),
                         this::ask,
-                        setup.neighbours(),
+                        () -> Stream.concat(setup.neighbours().get().stream(), Stream.of(own))
+                                .toList(),
                         this::obstacle,
                         tunnels,
                         setup.names(),
-                        peer::nowMillis),
+                        peer::nowMillis,
+                        setup.ids()),
                 images,
                 setup.folder().resolve("rented"),
                 setup.log());
         tenant = mine;
         opened.onTunnel(tunnels::received);
         opened.onRequest(new Questions(this::answered, answering));
-        if (rentals != null) {
-            rentals.serve(peer::command);
-        }
+
         WishReader wishes = new WishReader(mine);
         Path swarms = setup.folder().resolve("swarms");
         mine.remember(network -> Jobs.isKept(swarms, network));
@@ -267,7 +325,6 @@ public final class Office implements ComputePort, AutoCloseable {
             if (landlord != null && rentals != null) {
                 landlord.paidOut().forEach(rentals::end);
                 landlord.endLeases();
-                warnOfNames();
             }
             if (qemu != null && setup.offered().get().size().scratchBytes() > 0) {
                 qemu.stockDisk(diskDraft());
@@ -275,16 +332,6 @@ public final class Office implements ComputePort, AutoCloseable {
         } catch (RuntimeException e) {
             setup.log().accept("rented machines cannot be looked after: " + e.getMessage());
         }
-    }
-
-    private void warnOfNames() {
-        List<String> unknown = setup.offered().get().unknownNames();
-        if (!unknown.isEmpty() && !unknown.equals(unknownNames)) {
-            setup.log()
-                    .accept("machines.free_for: no peer is called " + String.join(", ", unknown)
-                            + "; \"omerta node peers\" shows names and ids");
-        }
-        unknownNames = unknown;
     }
 
     byte[] answered(PeerId from, byte[] content) {
@@ -295,8 +342,18 @@ public final class Office implements ComputePort, AutoCloseable {
         try {
             Tenant mine = tenant;
             byte[] part = mine != null && mine.isReservingWith(from) ? PartFetch.answer(images, question) : null;
+            boolean isServed = landlord != null && landlord.serves(from);
+            if (part == null && isServed && question.about().equals("part")) {
+                part = sharedImage.piece(question);
+            }
             if (part != null) {
                 return part;
+            }
+            if (isServed && question.about().equals("image")) {
+                return sharedImage.describe().encode();
+            }
+            if (takesOnlyLeases && question.number("micros_per_hour") > 0) {
+                return Note.refusal("it is starting").encode();
             }
             Note answer = landlord == null ? null : landlord.answer(from, question);
             return (answer == null ? Note.refusal("it rents out no machines") : answer).encode();
@@ -312,6 +369,15 @@ public final class Office implements ComputePort, AutoCloseable {
     /** Machines that run here. */
     public int size() {
         return rentals == null ? 0 : rentals.size();
+    }
+
+    public List<HostedVm> hosted() {
+        return landlord == null ? List.of() : landlord.hosted();
+    }
+
+    /** The hosted VM that a session pays for. */
+    public Hash machineOf(Hash session) {
+        return rentals == null ? session : rentals.machineOf(session);
     }
 
     /** What keeps real machines in their place here, if any are rented out. */
@@ -365,6 +431,10 @@ public final class Office implements ComputePort, AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        synchronized (this) {
+            isClosed = true;
+        }
+        sharedImage.close();
         clock.shutdownNow();
         answering.shutdownNow();
         try (tunnels) {

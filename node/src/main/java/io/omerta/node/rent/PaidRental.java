@@ -121,7 +121,7 @@ final class PaidRental implements Rental {
     public long costMicrosMax() {
         Term next = state.next;
         Term term = next == null ? state.current : next;
-        return Credits.price(term.microsPerHourMax(), Math.max(term.seconds(), Landlord.SECONDS_MIN));
+        return Credits.price(term.microsPerHourMax(), Math.max(term.seconds(), Offer.SECONDS_MIN));
     }
 
     /** The sum of the receipts of all its sessions, closed or not. */
@@ -295,7 +295,7 @@ final class PaidRental implements Rental {
             RenewalRequests.Quote quote = provider.quote(asked.answer().join(), asked.microsPerHourMax());
             RentingSteps.requireLockable(payment);
             long wanted = asked.seconds() - (nowMillis - state.startedMillis) / 1_000;
-            long seconds = Math.max(Landlord.SECONDS_MIN, Math.min(wanted, quote.seconds()));
+            long seconds = Math.max(Offer.SECONDS_MIN, Math.min(wanted, quote.seconds()));
             state.next = new Term(
                     asked.session(),
                     asked.seconds(),

@@ -7,6 +7,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -150,7 +151,7 @@ final class PartFetch {
             try {
                 byte[] piece = answer.get();
                 if (piece.length != expected) {
-                    throw new IOException("the consumer does not have the whole image");
+                    throw new IOException("the sender does not have the whole image");
                 }
                 return piece;
             } catch (InterruptedException e) {
@@ -158,7 +159,7 @@ final class PartFetch {
                 throw new IOException("interrupted", e);
             } catch (ExecutionException silent) {
                 if (i == TRIES) {
-                    throw new IOException("the consumer does not send the image", silent);
+                    throw new IOException("the sender does not send the image", silent);
                 }
                 answer = ask(from, part, number);
             }
@@ -167,11 +168,16 @@ final class PartFetch {
 
     /** Answers such a question, if the part is one that this node has given a name to; null if it is another question. */
     static byte @Nullable [] answer(ImageStore images, Note question) throws IOException {
+        return question.about().equals("part") ? answer(images, images.all().values(), question) : null;
+    }
+
+    /** The same for the parts of some images. */
+    static byte @Nullable [] answer(ImageStore images, Collection<Image> shared, Note question) throws IOException {
         Hash part = question.hash("hash");
         if (!question.about().equals("part") || part == null) {
             return null;
         }
-        boolean named = images.all().values().stream().anyMatch(image -> image.parts().stream()
+        boolean named = shared.stream().anyMatch(image -> image.parts().stream()
                 .anyMatch(each -> each.hash().equals(part)));
         long number = question.number("number");
         return named && number >= 0 && number < Image.PART_BYTES_MAX / PIECE_BYTES

@@ -62,6 +62,11 @@ public interface Payment {
         return "";
     }
 
+    /** Why an amount cannot be locked now, and when it can be; empty if the account seems to have it. */
+    default Optional<String> shortfall(long amountMicros) {
+        return Optional.empty();
+    }
+
     /** Sets money aside; the session begins by itself when that is done. */
     void begin(Purchase purchase);
 

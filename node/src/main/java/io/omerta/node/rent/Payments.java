@@ -42,6 +42,11 @@ final class Payments implements Payment {
     }
 
     @Override
+    public Optional<String> shortfall(long amountMicros) {
+        return present.shortfall(amountMicros);
+    }
+
+    @Override
     public String unconfirmed() {
         return present.unconfirmed();
     }

@@ -11,7 +11,7 @@ final class Promise {
 
     final Order order;
     final long microsPerHour;
-    final long hours;
+    final long seconds;
     volatile long until;
     final long began = System.nanoTime();
     volatile long fetchedBytes;
@@ -37,8 +37,8 @@ final class Promise {
 
     Promise(Order order, OfferTerms offered, boolean isFree) {
         this.order = order;
-        this.microsPerHour = isFree ? 0 : offered.microsPerHour();
-        this.hours = offered.hours();
+        this.microsPerHour = isFree ? 0 : offered.price().microsFor(order.size());
+        this.seconds = offered.seconds();
         this.until = System.nanoTime() + LIFE_NANOS;
     }
 }

@@ -1,6 +1,7 @@
 package io.omerta.node.rent;
 
 import io.omerta.node.compute.Rentals;
+import io.omerta.node.machine.Order;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
@@ -10,11 +11,9 @@ import java.util.Optional;
 
 /** The provider's side of renewals: the price and length that it has promised for the next session of each VM. Guarded by its landlord. */
 final class RenewalOffers {
-    /** What all answers are about, refusals too. An older program's refusal lacks it. */
-    static final String ANSWER = "renewal";
 
     /** What a provider has promised for a session. */
-    record Quote(PeerId consumer, long microsPerHour, long hours) {}
+    record Quote(PeerId consumer, long microsPerHour, long seconds) {}
 
     private final Rentals rentals;
     private final Map<Hash, Quote> quotes = new HashMap<>();
@@ -24,22 +23,24 @@ final class RenewalOffers {
     }
 
     static Note refusal(String why) {
-        return Note.refusal(why).with("about", ANSWER);
+        return Note.refusal(why).with("about", Offer.RENEWAL);
     }
 
     /** Reserves a VM of this consumer for another session, on today's terms. */
-    Note reserve(PeerId consumer, Hash machine, Hash session, long microsPerHourMax, OfferTerms offered) {
-        if (offered.microsPerHour() > microsPerHourMax) {
-            return refusal("its price has risen").with("micros_per_hour", offered.microsPerHour());
+    Note reserve(Order order, Hash machine, Hash session, long microsPerHourMax, OfferTerms offered) {
+        long price = offered.price().microsFor(order.size());
+        if (price > microsPerHourMax) {
+            return refusal("its price has risen").with("micros_per_hour", price);
         }
         String refusal = rentals.reserveRenewal(machine, session);
         if (!refusal.isEmpty()) {
             return refusal(refusal);
         }
         quotes.keySet().removeIf(other -> !rentals.isRenewal(other));
-        quotes.put(session, new Quote(consumer, offered.microsPerHour(), offered.hours()));
-        return Note.about(ANSWER)
-                .with("micros_per_hour", offered.microsPerHour())
+        quotes.put(session, new Quote(order.consumer(), price, offered.seconds()));
+        return Note.about(Offer.RENEWAL)
+                .with("micros_per_hour", price)
+                .with("seconds", offered.seconds())
                 .with("hours", offered.hours());
     }
 
@@ -58,6 +59,6 @@ final class RenewalOffers {
         if (question.truth("ended")) { // after an outage the session itself may not say so for ten minutes
             rentals.endBefore(session);
         }
-        return Note.about(ANSWER).with("ready", new Value.Bool(rentals.hasBegun(session)));
+        return Note.about(Offer.RENEWAL).with("ready", new Value.Bool(rentals.hasBegun(session)));
     }
 }

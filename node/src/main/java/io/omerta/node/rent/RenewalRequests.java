@@ -1,6 +1,7 @@
 package io.omerta.node.rent;
 
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.rental.Renewal;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
@@ -51,7 +52,7 @@ final class RenewalRequests {
         Note note = reply.orElseThrow(
                 () -> new RentException(Tenant.SILENT + "; \"omerta node peers\" shows who is connected"));
         String instead = "; copy your data with \"omerta machine copy\" and rent another VM";
-        if (!note.about().equals(RenewalOffers.ANSWER)) {
+        if (!note.about().equals(Offer.RENEWAL)) {
             throw new RentException("the provider runs an older program, which cannot renew" + instead);
         }
         long price = note.number("micros_per_hour");
@@ -65,10 +66,11 @@ final class RenewalRequests {
             String why = note.refusal().replaceAll("\\p{Cc}", " ");
             throw new RentException("the provider says: " + why.substring(0, Math.min(why.length(), 200)) + instead);
         }
-        if (price < 1 || price > Landlord.RATE_MAX || note.number("hours") < 1) {
+        if (price < 1 || price > MoneyTerms.RATE_MAX || note.number("hours") < 1) {
             throw new RentException("the provider names no valid price and time" + instead);
         }
-        return new Quote(price, Offer.sessionSeconds(note.number("hours")));
+        return new Quote(
+                price, Math.min(Offer.sessionSeconds(note.number("hours")), note.number("seconds", Long.MAX_VALUE)));
     }
 
     /**

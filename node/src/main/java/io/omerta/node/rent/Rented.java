@@ -8,6 +8,7 @@ import io.omerta.node.machine.MachineSize;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -77,6 +78,16 @@ public record Rented(
             throw new IOException(
                     "nothing is rented, since " + folder + " cannot be written: " + FileTrouble.reason(e), e);
         }
+    }
+
+    static List<Rented> readAll(Path folder) throws IOException {
+        List<Rented> all = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(Files.createDirectories(folder), "*.json")) {
+            for (Path file : files) {
+                all.add(read(file));
+            }
+        }
+        return all;
     }
 
     static Rented read(Path file) throws IOException {

@@ -10,6 +10,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -37,14 +38,14 @@ public final class RentingSteps {
     private final Tenant tenant;
     private final Tenant.Ports ports;
     private final Wish wish;
-    private final Image image;
+    private final Optional<Image> stored;
     private final Say say;
 
-    RentingSteps(Tenant tenant, Tenant.Ports ports, Wish wish, Image image, Say say) {
+    RentingSteps(Tenant tenant, Tenant.Ports ports, Wish wish, Optional<Image> stored, Say say) {
         this.tenant = tenant;
         this.ports = ports;
         this.wish = wish;
-        this.image = image;
+        this.stored = stored;
         this.say = say;
     }
 
@@ -59,16 +60,20 @@ public final class RentingSteps {
     Rented take() throws IOException {
         List<Offer> offers = tenant.offers();
         Wish bounded = Offer.bound(wish, offers);
-        List<Offer> suiting =
-                offers.stream().filter(offer -> offer.suits(bounded)).toList();
+        List<Offer> suiting = offers.stream()
+                .filter(offer -> offer.suits(bounded))
+                .sorted(Comparator.comparingLong(offer -> offer.microsFor(wish)))
+                .toList();
         if (suiting.isEmpty()) {
             throw Offer.noneSuits(offers, wish);
         }
-        int number = tenant.reservePlace(wish.network());
+        int number = tenant.networks()
+                .reserve(wish.network())
+                .orElseThrow(() -> new RentException("the private network \"" + wish.network() + "\" is full"));
         try {
             return take(tenant.letdowns().last(suiting, System.nanoTime()), number);
         } finally {
-            tenant.releasePlace(wish.network(), number);
+            tenant.networks().release(wish.network(), number);
         }
     }
 
@@ -86,11 +91,34 @@ public final class RentingSteps {
         return unconfirmed.isEmpty() ? "" : ". " + unconfirmed;
     }
 
+    /** Checked before an image is sent, which can take long. */
+    private void requireFunds(Offer offer, String earlierRefusal) {
+        ports.payment()
+                .shortfall(lockMicros(offer.microsFor(wish), offer.firstSeconds(wish)))
+                .ifPresent(why -> {
+                    throw new RentException(
+                            (earlierRefusal.isEmpty() ? "" : earlierRefusal + "\n") + why + cause(why, ports.payment()),
+                            true);
+                });
+    }
+
+    private static long lockMicros(long microsPerHour, long seconds) {
+        return Credits.price(microsPerHour, Math.max(seconds, Offer.SECONDS_MIN));
+    }
+
     private Rented take(List<Offer> suiting, int number) throws IOException {
         String last = "";
         for (Offer offer : suiting) {
-            if (offer.microsPerHour() > 0) {
+            if (offer.microsFor(wish) > 0) {
                 requireLockable(ports.payment());
+                requireFunds(offer, last);
+            }
+            Image image;
+            try {
+                image = stored.isPresent() ? stored.get() : tenant.imageChoice().smallFor(offer, say);
+            } catch (RentException e) {
+                last = name(offer) + ": " + e.getMessage();
+                continue;
             }
             ByteString salt = salt();
             Hash session = SessionId.of(ports.self(), salt, new Sha256Hasher());
@@ -99,7 +127,7 @@ public final class RentingSteps {
                     offer.provider(),
                     wish.image(),
                     wish.size(),
-                    offer.microsPerHour(),
+                    offer.microsFor(wish),
                     wish.seconds(),
                     wish.allow(),
                     wish.network(),
@@ -111,9 +139,9 @@ public final class RentingSteps {
                 if (!last.isEmpty()) {
                     say.line(last);
                 }
-                last = refusal(offer, session, number);
+                last = refusal(offer, image, session, number);
                 if (last.isEmpty()) {
-                    use(rented, salt, offer.firstSeconds(wish));
+                    use(rented, image, salt, offer.firstSeconds(wish));
                     up = true;
                     return rented;
                 }
@@ -135,17 +163,17 @@ public final class RentingSteps {
     }
 
     /** Reserves a machine; gives why that came to nothing, or an empty text. */
-    private String refusal(Offer offer, Hash session, int number) throws IOException {
+    private String refusal(Offer offer, Image image, Hash session, int number) throws IOException {
         Optional<String> conflict = ports.payment().conflict(offer.provider());
-        if (conflict.isPresent() && offer.microsPerHour() > 0) {
+        if (conflict.isPresent() && offer.microsFor(wish) > 0) {
             return name(offer) + ": " + conflict.get();
         }
         tenant.reserves(session, offer.provider());
         try {
-            reserve(offer, session, number);
+            reserve(offer, image, session, number);
             return "";
         } catch (RentException e) {
-            if (!tenant.images().isSound(image)) {
+            if (stored.isPresent() && !tenant.images().isSound(image)) {
                 throw new RentException("the image \"" + wish.image() + "\" is damaged; make or add it again", e);
             }
             return name(offer) + ": " + e.getMessage();
@@ -156,14 +184,16 @@ public final class RentingSteps {
 
     private void cancel(Rented rented) {
         try {
-            tenant.ask(rented.provider(), Note.about("cancel").with("session", rented.session()));
+            tenant.providers().ask(rented.provider(), Note.about("cancel").with("session", rented.session()));
         } catch (RentException silent) {
             // The reservation runs out by itself.
         }
     }
 
-    private static String name(Offer offer) {
-        return ShortPeerId.of(offer.provider()).hex();
+    private String name(Offer offer) {
+        return offer.provider().equals(ports.self())
+                ? "this node"
+                : ShortPeerId.of(offer.provider()).hex();
     }
 
     static ByteString salt() {
@@ -172,20 +202,20 @@ public final class RentingSteps {
         return ByteString.of(salt);
     }
 
-    private void reserve(Offer offer, Hash session, int number) throws IOException {
-        tenant.ask(
-                offer.provider(),
-                Note.about("reserve")
-                        .with("session", session)
-                        .with("parts", ImageNotes.of(image))
-                        .with("ssh", tenant.key().publicKey())
-                        .with("number", number)
-                        .with("cpus", wish.size().cpus())
-                        .with("memory", wish.size().memoryBytes())
-                        .with("scratch", wish.size().scratchBytes())
-                        .with("seconds", offer.firstSeconds(wish))
-                        .with("micros_per_hour", offer.microsPerHour()));
-        say.line("reserved with " + name(offer) + " at " + Amount.text(offer.microsPerHour()) + " credits an hour");
+    private void reserve(Offer offer, Image image, Hash session, int number) throws IOException {
+        tenant.providers()
+                .ask(
+                        offer.provider(),
+                        ImageNotes.write(Note.about("reserve"), image)
+                                .with("session", session)
+                                .with("ssh", tenant.key().publicKey())
+                                .with("number", number)
+                                .with("cpus", wish.size().cpus())
+                                .with("memory", wish.size().memoryBytes())
+                                .with("scratch", wish.size().scratchBytes())
+                                .with("seconds", offer.firstSeconds(wish))
+                                .with("micros_per_hour", offer.microsFor(wish)));
+        say.line("reserved with " + name(offer) + " at " + Amount.text(offer.microsFor(wish)) + " credits an hour");
         new ImageWatch(watching(offer.provider(), session), image.bytes(), say).await();
     }
 
@@ -193,12 +223,12 @@ public final class RentingSteps {
         return new ImageWatch.Port() {
             @Override
             public Optional<Note> state() {
-                return tenant.answer(provider, Note.about("state").with("session", session));
+                return tenant.providers().answer(provider, Note.about("state").with("session", session));
             }
 
             @Override
             public String silence() {
-                return tenant.silence(provider);
+                return tenant.providers().silence(provider);
             }
 
             @Override
@@ -213,7 +243,7 @@ public final class RentingSteps {
         };
     }
 
-    private static void pause(long nanos) {
+    static void pause(long nanos) {
         try {
             TimeUnit.NANOSECONDS.sleep(nanos);
         } catch (InterruptedException e) {
@@ -222,7 +252,7 @@ public final class RentingSteps {
         }
     }
 
-    private void use(Rented rented, ByteString salt, long firstSeconds) throws IOException {
+    private void use(Rented rented, Image image, ByteString salt, long firstSeconds) throws IOException {
         Tenancy tenancy = tenant.begin(rented, firstSeconds);
         boolean up = false;
         try {
@@ -238,7 +268,7 @@ public final class RentingSteps {
                     .isPresent()) {
                 throw new RentException("the provider has made another machine than was ordered; it is given back");
             }
-            awaitSsh(tenancy);
+            awaitSsh(tenancy, image);
             up = true;
         } finally {
             if (!up) {
@@ -248,7 +278,7 @@ public final class RentingSteps {
     }
 
     private void lock(Rented rented, ByteString salt, long firstSeconds) throws IOException {
-        long amount = Credits.price(rented.microsPerHour(), Math.max(firstSeconds, Landlord.SECONDS_MIN));
+        long amount = lockMicros(rented.microsPerHour(), firstSeconds);
         if (firstSeconds < rented.seconds()) {
             say.line("a lock covers " + firstSeconds / 3_600
                     + " h, and this node must be online to renew it; the whole time costs "
@@ -272,7 +302,7 @@ public final class RentingSteps {
         say.line(LOCKED + rented.id() + BOOTS);
     }
 
-    private void awaitSsh(Tenancy tenancy) throws IOException {
+    private void awaitSsh(Tenancy tenancy, Image image) throws IOException {
         long until = System.nanoTime() + (image.isCloud() ? Tenancy.BOOT_NANOS : SSH_NANOS);
         while (!tenancy.awaitSsh(TELL_NANOS)) {
             await(tenancy.rented, Payment.Stage.RUNNING); // says so if it has ended meanwhile
@@ -324,7 +354,8 @@ public final class RentingSteps {
 
     private String trouble(Rented rented) {
         try {
-            return tenant.ask(rented.provider(), Note.about("state").with("session", rented.session()))
+            return tenant.providers()
+                    .ask(rented.provider(), Note.about("state").with("session", rented.session()))
                     .text("trouble");
         } catch (RentException silent) {
             return "";

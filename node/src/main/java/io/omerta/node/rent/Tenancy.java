@@ -1,6 +1,7 @@
 package io.omerta.node.rent;
 
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.omerta.node.egress.Egress;
 import io.omerta.node.egress.EgressRules;
@@ -23,6 +24,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +43,8 @@ final class Tenancy {
 
     private static final long PROBE_SECONDS = 5;
     private static final long FIRST_PROBES_MILLIS = 200;
+    private static final int LOOKUPS_AT_ONCE = 8;
+    private static final int LOOKUPS_WAITING = 256;
 
     final Rented rented;
     private final Tunnels tunnels;
@@ -70,6 +76,19 @@ final class Tenancy {
         this.first =
                 tunnels.loop().scheduleAtFixedRate(this::probeEagerly, 0, FIRST_PROBES_MILLIS, TimeUnit.MILLISECONDS);
         this.probes = tunnels.loop().scheduleAtFixedRate(egress::probe, PROBE_SECONDS, PROBE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Threads for the DNS queries of all VMs. */
+    static ExecutorService lookupThreads() {
+        ThreadPoolExecutor lookups = new ThreadPoolExecutor(
+                LOOKUPS_AT_ONCE,
+                LOOKUPS_AT_ONCE,
+                30,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(LOOKUPS_WAITING),
+                new DefaultThreadFactory("names", true));
+        lookups.allowCoreThreadTimeOut(true);
+        return lookups;
     }
 
     /** Gives the machine its place among its neighbours. */

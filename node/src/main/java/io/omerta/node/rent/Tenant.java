@@ -3,11 +3,9 @@ package io.omerta.node.rent;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.egress.Forward;
 import io.omerta.node.egress.Names;
-import io.omerta.node.egress.PrivateNetwork;
-import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
-import io.omerta.node.machine.Order;
+import io.omerta.node.rent.consumer.PrivateNetworks;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.wire.Hash;
@@ -16,25 +14,18 @@ import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The machines that this node has rented. For use by several threads. */
@@ -44,6 +35,7 @@ public final class Tenant implements AutoCloseable {
      *
      * @param obstacle why a peer cannot be reached, for people; empty if that is not known
      * @param nowMillis the time of the peer that pays
+     * @param ids the short id of the peer that has a name
      */
     public record Ports(
             PeerId self,
@@ -53,14 +45,25 @@ public final class Tenant implements AutoCloseable {
             Function<PeerId, String> obstacle,
             Tunnels tunnels,
             Names names,
-            LongSupplier nowMillis) {}
+            LongSupplier nowMillis,
+            Function<String, Optional<String>> ids) {
+        /** For a node whose peers have no names. */
+        public Ports(
+                PeerId self,
+                Payment payment,
+                Asking asking,
+                Supplier<List<PeerId>> neighbours,
+                Function<PeerId, String> obstacle,
+                Tunnels tunnels,
+                Names names,
+                LongSupplier nowMillis) {
+            this(self, payment, asking, neighbours, obstacle, tunnels, names, nowMillis, name -> Optional.empty());
+        }
+    }
 
     static final String SILENT = "the provider does not answer";
 
-    private static final Duration ANSWER = Duration.ofSeconds(5);
     private static final long LOCKING_MILLIS_MAX = 1_800_000;
-    private static final int LOOKUPS_AT_ONCE = 8;
-    private static final int LOOKUPS_WAITING = 256;
 
     /** For how long the machines that are over are listed. */
     private static final long LISTED_MILLIS = 86_400_000;
@@ -72,21 +75,13 @@ public final class Tenant implements AutoCloseable {
     private final Rental.Ports renewing;
     private final Holders holders;
     private final Letdowns letdowns = new Letdowns();
-    private final Map<String, PrivateNetwork> networks = new HashMap<>();
+    private final PrivateNetworks networks = new PrivateNetworks();
+    private final ProviderRequests providers;
+    private final ImageChoice imageChoice;
     private final Map<Hash, Tenancy> tenancies = new ConcurrentHashMap<>();
     private final Map<Hash, Rental> known = new ConcurrentHashMap<>();
     private final Map<Hash, PeerId> reserving = new ConcurrentHashMap<>();
-    private final ExecutorService lookups = new ThreadPoolExecutor(
-            LOOKUPS_AT_ONCE,
-            LOOKUPS_AT_ONCE,
-            30,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(LOOKUPS_WAITING),
-            task -> {
-                Thread thread = new Thread(task, "names");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private final ExecutorService lookups = Tenancy.lookupThreads();
 
     private volatile Predicate<String> remembered = network -> false;
 
@@ -101,7 +96,7 @@ public final class Tenant implements AutoCloseable {
 
     /** @param warn is told of renewals that fail */
     Tenant(Ports ports, ImageStore images, Path folder, Consumer<String> warn) throws IOException {
-        ((ThreadPoolExecutor) lookups).allowCoreThreadTimeOut(true);
+
         this.ports = ports;
         this.images = images;
         this.folder = Files.createDirectories(folder);
@@ -112,22 +107,20 @@ public final class Tenant implements AutoCloseable {
                 ports.asking(),
                 ports.nowMillis(),
                 warn);
+        this.providers = new ProviderRequests(ports.asking(), ports.obstacle());
+        this.imageChoice = new ImageChoice(images, providers, new PartFetch(images, ports.asking(), System::nanoTime));
         this.holders = new Holders(folder);
         this.key = SshKey.in(folder.resolve("ssh"));
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".json")).toList()) {
-                Rented rented = Rented.read(file);
-                known.put(rented.session(), Rental.of(rented, RentalState.read(folder, rented), renewing));
-                Payment.Stage stage = standing(rented).stage();
-                // Of an old session the journal may say nothing any more.
-                boolean isGone = stage == Payment.Stage.LOCKING
-                        && isOld(rented, ports.nowMillis().getAsLong());
-                if (stage != Payment.Stage.OVER && !isGone) {
-                    Tenancy tenancy = tenancy(rented);
-                    tenancy.unwanted = holders.isUnkept(rented.session());
-                    tenancies.put(rented.session(), tenancy);
-                }
+        for (Rented rented : Rented.readAll(folder)) {
+            known.put(rented.session(), Rental.of(rented, RentalState.read(folder, rented), renewing));
+            Payment.Stage stage = standing(rented).stage();
+            // Of an old session the journal may say nothing any more.
+            boolean isGone = stage == Payment.Stage.LOCKING
+                    && isOld(rented, ports.nowMillis().getAsLong());
+            if (stage != Payment.Stage.OVER && !isGone) {
+                Tenancy tenancy = tenancy(rented);
+                tenancy.unwanted = holders.isUnkept(rented.session());
+                tenancies.put(rented.session(), tenancy);
             }
         }
     }
@@ -135,41 +128,13 @@ public final class Tenant implements AutoCloseable {
     private Tenancy tenancy(Rented rented) {
         Tenancy tenancy = new Tenancy(rented, key, ports.tunnels(), ports.names(), lookups);
         if (!rented.network().isEmpty()) {
-            synchronized (networks) {
-                tenancy.join(networks.computeIfAbsent(rented.network(), unknown -> new PrivateNetwork()));
-            }
+            networks.join(rented.network(), tenancy::join);
         }
         return tenancy;
     }
 
-    /**
-     * Reserves a place in a private network for a machine that is to come.
-     *
-     * @param network its name; there is one as soon as somebody asks for it
-     */
-    int reservePlace(String network) {
-        if (network.isEmpty()) {
-            return Order.ALONE;
-        }
-        synchronized (networks) {
-            networks.values().removeIf(PrivateNetwork::isEmpty);
-            int number = networks.computeIfAbsent(network, unknown -> new PrivateNetwork())
-                    .reserve();
-            if (number < 0) {
-                throw new RentException("the private network \"" + network + "\" is full");
-            }
-            return number;
-        }
-    }
-
-    /** Gives a place back if no machine has taken it. */
-    void releasePlace(String network, int number) {
-        synchronized (networks) {
-            PrivateNetwork there = networks.get(network);
-            if (there != null) {
-                there.release(number);
-            }
-        }
+    PrivateNetworks networks() {
+        return networks;
     }
 
     public SshKey key() {
@@ -232,23 +197,13 @@ public final class Tenant implements AutoCloseable {
         return new RentingSteps(this, ports, wish, image(wish), say).take();
     }
 
-    /**
-     * The image that is wished for, which is whole and fits the machine.
-     *
-     * @throws RentException if there is none
-     */
-    Image image(Wish wish) throws IOException {
-        String name = wish.image();
-        Image image = images.find(name)
-                .orElseThrow(() -> new RentException("there is no image \"" + name
-                        + "\"; \"omerta machine image make\" makes one, and \"omerta machine image\" shows all"));
-        for (Image.Part part : image.parts()) {
-            if (!images.has(part)) {
-                throw new RentException("the image \"" + name + "\" is damaged: a part is missing; make it again");
-            }
-        }
-        CloudDisk.requireUsable(images, image, wish.size());
-        return image;
+    /** See {@link ImageChoice#stored}. */
+    Optional<Image> image(Wish wish) throws IOException {
+        return imageChoice.stored(wish);
+    }
+
+    ImageChoice imageChoice() {
+        return imageChoice;
     }
 
     /** Lets a provider fetch images until {@link #reserved}. */
@@ -413,42 +368,22 @@ public final class Tenant implements AutoCloseable {
 
     /** The end of a machine's console. */
     public String console(Rented rented) {
-        return ask(rented.provider(), Note.about("console").with("session", rented.session()))
+        return providers
+                .ask(rented.provider(), Note.about("console").with("session", rented.session()))
                 .text("text");
     }
 
-    /** Asks a provider, and gives an answer that is none of its refusals. */
-    Note ask(PeerId provider, Note question) {
-        return answer(provider, question).orElseThrow(() -> new RentException(silence(provider)));
+    ProviderRequests providers() {
+        return providers;
+    }
+
+    String idOf(String nameOrId) {
+        return ports.ids().apply(nameOrId).orElse(nameOrId);
     }
 
     /** Why a provider cannot be reached; empty if that is not known. */
     String obstacle(PeerId provider) {
         return ports.obstacle().apply(provider);
-    }
-
-    /** That a provider does not answer, and why if that is known. */
-    String silence(PeerId provider) {
-        String obstacle = obstacle(provider);
-        return obstacle.isEmpty() ? SILENT : SILENT + ": " + obstacle;
-    }
-
-    /** What {@link #ask} gives, or nothing if it does not answer in time. */
-    Optional<Note> answer(PeerId provider, Note question) {
-        Note answer;
-        try {
-            answer = Note.read(
-                    ports.asking().ask(provider, question.encode(), ANSWER).join());
-        } catch (CompletionException silent) {
-            return Optional.empty();
-        }
-        if (answer == null) {
-            throw new RentException("the provider does not understand what it is asked");
-        }
-        if (!answer.refusal().isEmpty()) {
-            throw new RentException("the provider says: " + answer.refusal());
-        }
-        return Optional.of(answer);
     }
 
     /** Renews what is due, and ends what is over or unwanted. To be called every second or so. */

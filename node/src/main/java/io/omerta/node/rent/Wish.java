@@ -36,8 +36,13 @@ public record Wish(
      *
      * @param cloud whether from a cloud image
      * @param userData see {@link io.omerta.node.egress.StartData}
+     * @param architecture amd64 or arm64; empty for that of the image
      */
-    public record Start(boolean cloud, String userData) {
+    public record Start(boolean cloud, String userData, String architecture) {
+        public Start(boolean cloud, String userData) {
+            this(cloud, userData, "");
+        }
+
         public Start {
             if (userData.getBytes(StandardCharsets.UTF_8).length > USER_DATA_BYTES_MAX) {
                 throw new IllegalArgumentException("user data has at most 64 KiB");

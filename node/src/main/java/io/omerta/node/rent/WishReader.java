@@ -5,6 +5,7 @@ import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.MachineSize;
+import io.omerta.node.platform.Architecture;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class WishReader {
     Wish read(JsonNode request) {
         List<PeerId> from = new ArrayList<>();
         for (JsonNode each : request.path("from")) {
-            from.add(provider(each.asText().toLowerCase(Locale.ROOT)));
+            from.add(provider(each.asText()));
         }
         List<String> allow = new ArrayList<>();
         request.path("allow").forEach(place -> allow.add(place.asText()));
@@ -56,9 +57,24 @@ final class WishReader {
                     allow,
                     request.path("network").asText(),
                     false,
-                    new Wish.Start(cloudBytes > 0, request.path("user_data").asText()));
+                    new Wish.Start(cloudBytes > 0, request.path("user_data").asText(), architecture(request)));
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** The one asked for, else the stored image's; empty if any will do. */
+    private String architecture(JsonNode request) {
+        String asked = request.path("architecture").asText();
+        try {
+            return asked.isEmpty()
+                    ? tenant.images()
+                            .find(request.path("image").asText())
+                            .map(image -> image.architecture().word())
+                            .orElse("")
+                    : Architecture.parse(asked).word();
+        } catch (IOException damaged) {
+            return ""; // reported when a VM is rented
         }
     }
 
@@ -72,7 +88,8 @@ final class WishReader {
         }
     }
 
-    private PeerId provider(String text) {
+    PeerId provider(String nameOrId) {
+        String text = tenant.idOf(nameOrId).toLowerCase(Locale.ROOT);
         if (text.matches(WHOLE)) {
             return PeerId.of(HexFormat.of().parseHex(text));
         }

@@ -81,6 +81,7 @@ final class NodeAdmin implements AdminSocket.Handler {
                     Duration.ofHours(request.path("hours").asLong(168)));
             case "name" -> name(request.path("peer").asText());
             case "rekey" -> rekey(request.path("key").asText());
+            case "drain" -> drain(request.path("on"));
             case "reload" -> reload();
             case "stop" -> {
                 ObjectNode answer = JSON.createObjectNode().put("stopped", true);
@@ -92,16 +93,18 @@ final class NodeAdmin implements AdminSocket.Handler {
         };
     }
 
-    private ObjectNode status() {
+    ObjectNode status() {
         Chain chain = node.look(peer -> peer.chain());
         MeshStatus mesh = node.meshStatus();
         List<String> troubles = node.troubles();
         ObjectNode answer = JSON.createObjectNode();
         answer.put("ready", troubles.isEmpty());
         troubles.forEach(answer.putArray("troubles")::add);
-        NodeWarnings.of(node).forEach(answer.putArray("warnings")::add);
+        Stream.concat(NodeWarnings.of(node).stream(), node.providing().warning().stream())
+                .forEach(answer.putArray("warnings")::add);
         answer.put("peer", node.peerId().toHex());
         answer.put("short_id", ShortPeerId.of(node.peerId()).hex());
+        answer.put("offer", node.providing().summary());
         answer.put("network", node.folder().network().networkId());
         answer.put("grace_period", node.peer().terms().grace().text());
         answer.put("port", node.port());
@@ -117,7 +120,7 @@ final class NodeAdmin implements AdminSocket.Handler {
         return answer;
     }
 
-    private ObjectNode peers() {
+    ObjectNode peers() {
         ObjectNode answer = JSON.createObjectNode();
         ArrayNode peers = answer.putArray("peers");
         NeighbourTerms terms = node.community().terms();
@@ -347,5 +350,15 @@ final class NodeAdmin implements AdminSocket.Handler {
         ArrayNode left = answer.putArray("keys_needing_a_restart");
         node.reload().forEach(left::add);
         return answer;
+    }
+
+    /** @param on missing to ask only */
+    private ObjectNode drain(JsonNode on) {
+        if (on.isBoolean()) {
+            node.providing().drain(on.asBoolean());
+        }
+        return JSON.createObjectNode()
+                .put("draining", node.providing().isDraining())
+                .put("rentals", Math.max(node.machines(), node.hosted().size()));
     }
 }

@@ -90,7 +90,7 @@ public final class NodeBackup {
     /** The blocks and acquaintances of the node, without what its sessions have said. */
     private static byte[] journal(NodeFolder folder, char @Nullable [] passphrase) throws IOException {
         Identity identity = folder.identity(passphrase, new SecureRandom());
-        LivePeer.Self self = RunningNode.self(folder, identity, NodeConfig.read(folder.config()));
+        LivePeer.Self self = PeerSetup.self(folder, identity, NodeConfig.read(folder.config()));
         List<byte[]> entries =
                 Files.exists(folder.journal()) ? FileJournal.read(folder.journal(), folder.synced()) : List.of();
         Path copy = Files.createTempFile("omerta-journal-", "");

@@ -79,7 +79,7 @@ public final class NodeExamination {
                         : List.of();
                 NeighbourClocks.requireNotBehind(
                         System.currentTimeMillis(),
-                        RunningNode.self(folder, identity, config).lastWrittenMillis(journal));
+                        PeerSetup.self(folder, identity, config).lastWrittenMillis(journal));
             });
         }
         if (hasConfig && !runs()) {

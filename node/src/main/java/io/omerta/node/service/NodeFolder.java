@@ -115,6 +115,10 @@ public record NodeFolder(Path root) {
         return root.resolve("bootstrap");
     }
 
+    public boolean wasInvited() {
+        return Files.exists(bootstrap());
+    }
+
     /** The socket by which the running node is asked; its folder is its owner's alone. */
     public Path socket() {
         return root.resolve("admin").resolve("socket");
@@ -378,7 +382,7 @@ public record NodeFolder(Path root) {
                     + ": there is no recording; a node makes one if recording.enabled is true in " + config());
         }
         try {
-            LivePeer.Self self = RunningNode.self(this, identity(passphrase, new SecureRandom()), config);
+            LivePeer.Self self = PeerSetup.self(this, identity(passphrase, new SecureRandom()), config);
             return Replay.run(recording, ports -> self.replayed(ports, observer), clock);
         } catch (JournalException | InvalidIdentityException | NoRecordingException e) {
             throw new NodeRefusedException(String.valueOf(e.getMessage()), e);

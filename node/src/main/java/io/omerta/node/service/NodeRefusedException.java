@@ -30,4 +30,8 @@ public final class NodeRefusedException extends RuntimeException {
     public boolean isPassing() {
         return passing;
     }
+
+    static NodeRefusedException of(String message, Throwable cause, boolean passing) {
+        return passing ? passing(message, cause) : new NodeRefusedException(message, cause);
+    }
 }

@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import io.omerta.node.config.PeerName;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.wire.PeerId;
@@ -14,7 +15,8 @@ import java.util.TreeMap;
 
 /** What the owner of a node calls its peers: a file with a short id and a name in each line. For use by several threads. */
 public final class PeerNames {
-    private static final String FORM = "[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,39}";
+    /** Beyond so many names no suggestion is taken, since identities cost nothing. */
+    private static final int NAMES_MAX = 4_096;
 
     private final Path file;
     private final Map<String, String> names = new TreeMap<>();
@@ -61,7 +63,7 @@ public final class PeerNames {
      */
     synchronized void put(PeerId peer, String name) {
         String id = ShortPeerId.of(peer).hex();
-        if (!name.isEmpty() && (!name.matches(FORM) || ShortPeerId.isWellFormed(name))) {
+        if (!name.isEmpty() && !PeerName.isValid(name)) {
             throw new NodeRefusedException(
                     "a name has up to 40 letters, digits, dots and dashes, but was \"" + name + "\"");
         }
@@ -83,5 +85,16 @@ public final class PeerNames {
         } catch (IOException e) {
             throw new NodeRefusedException(file + ": cannot be written: " + FileTrouble.reason(e), e);
         }
+    }
+
+    /** Takes a peer's name for itself, unless it has a name or another peer has this one in any letter case. */
+    synchronized boolean adopt(PeerId peer, String name) {
+        boolean isFree = of(peer).isEmpty()
+                && names.size() < NAMES_MAX
+                && names.values().stream().noneMatch(name::equalsIgnoreCase);
+        if (isFree) {
+            put(peer, name);
+        }
+        return isFree;
     }
 }

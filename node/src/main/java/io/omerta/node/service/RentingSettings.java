@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import io.omerta.node.availability.Availability;
+import io.omerta.node.availability.AvailabilityWatch;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.egress.Names;
@@ -7,13 +9,16 @@ import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.rent.OfferTerms;
 import io.omerta.node.rent.Office;
+import io.omerta.node.rent.offer.Audience;
+import io.omerta.node.rent.offer.HourlyPrice;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** What the configuration says about machines, as their parts of the node want it. */
 final class RentingSettings {
@@ -33,7 +38,7 @@ final class RentingSettings {
             return Optional.empty();
         }
         try {
-            QemuCheck check = QemuCheck.find();
+            QemuCheck check = QemuCheck.find(config.get(ConfigKey.MACHINES_ARCHITECTURE));
             if (config.get(ConfigKey.MACHINES_DISK) > 0) {
                 check.requireDisks();
             }
@@ -58,6 +63,8 @@ final class RentingSettings {
     static OfferTerms offered(NodeConfig config, Function<String, Optional<String>> ids) {
         // The initial count is meant for virtual machines; a network for tests has many sessions at once.
         boolean unbounded = kind(config) == Office.Kind.PROCESS && !config.isGiven(ConfigKey.MACHINES_COUNT);
+        UnaryOperator<List<String>> resolved = peers ->
+                peers.stream().map(peer -> ids.apply(peer).orElse(peer)).toList();
         return new OfferTerms(
                 unbounded ? Integer.MAX_VALUE : config.get(ConfigKey.MACHINES_COUNT),
                 new MachineSize(
@@ -65,20 +72,29 @@ final class RentingSettings {
                         config.get(ConfigKey.MACHINES_MEMORY),
                         config.get(ConfigKey.MACHINES_DISK)),
                 config.get(ConfigKey.MACHINES_HOURS),
-                config.get(ConfigKey.MACHINES_PRICE),
-                config.get(ConfigKey.MACHINES_CONSUMERS).stream()
-                        .map(key -> PeerId.of(HexFormat.of().parseHex(key)))
-                        .toList(),
+                new HourlyPrice(
+                        config.get(ConfigKey.MACHINES_PRICE),
+                        config.get(ConfigKey.MACHINES_PRICE_PER_CPU),
+                        config.get(ConfigKey.MACHINES_PRICE_PER_GIB)),
+                new Audience(
+                        config.get(ConfigKey.MACHINES_CONSUMERS).map(resolved),
+                        resolved.apply(config.get(ConfigKey.MACHINES_FREE_FOR)),
+                        config.get(ConfigKey.MACHINES_OWN_USE)),
                 config.get(ConfigKey.MACHINES_IMAGES).stream()
                         .map(key -> Hash.of(HexFormat.of().parseHex(key)))
                         .toList(),
                 config.get(ConfigKey.MACHINES_RENEW),
-                config.get(ConfigKey.MACHINES_FREE_FOR).stream()
-                        .map(peer -> ids.apply(peer).orElse(peer))
-                        .toList());
+                Availability.ALWAYS);
     }
 
     static Names names(NodeConfig config) {
         return config.get(ConfigKey.MACHINES_NAMES).map(Names::askedOf).orElseGet(Names::ofSystem);
+    }
+
+    static AvailabilityWatch.Rules rules(NodeConfig config) {
+        return new AvailabilityWatch.Rules(
+                config.get(ConfigKey.WHEN_HOURS),
+                config.get(ConfigKey.WHEN_ON_BATTERY),
+                config.get(ConfigKey.WHEN_OTHERS_CPU_BELOW));
     }
 }

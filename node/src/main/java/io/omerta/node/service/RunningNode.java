@@ -9,18 +9,15 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.host.HostListener;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.InvalidIdentityException;
-import io.omerta.node.link.AddressText;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
-import io.omerta.node.ops.HttpStatus;
 import io.omerta.node.peer.LivePeer;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.peer.ReturnGate;
 import io.omerta.node.peer.SessionBook;
-import io.omerta.node.recording.Recorder;
 import io.omerta.node.rent.Office;
+import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
 import io.omerta.node.store.ShrinkingJournal;
@@ -28,7 +25,6 @@ import io.omerta.node.supply.Steward;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.gossip.GossipRefusal;
 import io.omerta.protocol.host.Rejection;
-import io.omerta.protocol.money.node.MoneyChoices;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.peer.Recollection;
@@ -36,9 +32,6 @@ import io.omerta.protocol.wire.PeerId;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -51,6 +44,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +58,9 @@ public final class RunningNode implements AutoCloseable {
     public record Start(
             NodeFolder folder, NodeConfig config, char @Nullable [] passphrase, HostClock clock, EventLog log) {}
 
+    /** After so long without a neighbour, the node serves its own VMs. */
+    private static final int ALONE_SECONDS = 2;
+
     private final Start start;
     private final EventLog log;
     private final GuardedClock clock;
@@ -74,6 +71,7 @@ public final class RunningNode implements AutoCloseable {
     private final long beganMillis = System.currentTimeMillis();
     private final PeerNames names;
     private final Neighbours neighbours;
+    private final Providing providing;
     private final Office office;
     private final Optional<String> unconfined;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -95,6 +93,7 @@ public final class RunningNode implements AutoCloseable {
         this.clock = new GuardedClock(start.clock());
         this.names = start.folder().names();
         this.neighbours = new Neighbours(names, log, this::meetTwin);
+        this.providing = new Providing(start, () -> config, names);
         try {
             NodeFolder folder = start.folder();
             NodeExamination.requireRoom(folder);
@@ -105,10 +104,11 @@ public final class RunningNode implements AutoCloseable {
                 folder.origin().doubt();
             }
             this.identity = folder.identity(start.passphrase(), new SecureRandom());
-            LivePeer.Self self = self(folder, identity, config);
+            LivePeer.Self self = PeerSetup.self(folder, identity, config);
             ShrinkingJournal journal =
                     new JournalCare(this::ownPeer, config.get(ConfigKey.JOURNAL_BYTES), log).begin(file);
-            this.office = opened(Office.open(officeSetup(), book));
+            this.office = opened(Office.open(providing.setup(neighbours), book));
+            opened(providing.watch(office, book, this::stop));
             book.onFirst(PeerRefusal.ANOTHER_SELF.label(), this::doubt);
             book.onGossipRefused((from, reason) -> {
                 if (reason == GossipRefusal.WRONG_TIME) {
@@ -120,7 +120,12 @@ public final class RunningNode implements AutoCloseable {
                             + " sessions of version 1 and has to be upgraded, or it does not act yet after a start or a restore",
                     "peer",
                     names.text(peer)));
-            LivePeer.Ports ports = new LivePeer.Ports(journal, recorder(), office, clock, new Ears());
+            LivePeer.Ports ports = new LivePeer.Ports(
+                    journal,
+                    config.get(ConfigKey.RECORDING) ? opened(PeerSetup.recorder(folder, config)) : null,
+                    office,
+                    clock,
+                    new Ears());
             if (folder.origin().isCopy()) {
                 Steward.requireConfirmation(folder.supply());
             }
@@ -149,9 +154,15 @@ public final class RunningNode implements AutoCloseable {
             this.community = opened(
                     new Community(peer, mesh, new NeighbourTerms(peer, mesh, neighbours, names, log), folder, log));
             new NodeMetrics(registry, this).watch(journal::bytes, office);
-            serveHttp();
+            opened(new NameExchange(mesh, names, providing::unknownNames, log)
+                    .start(identity.peerId(), config.get(ConfigKey.NAME), neighbours));
+            config.get(ConfigKey.HTTP).ifPresent(where -> opened(NodeHttp.open(where, registry, this)));
             opened(AdminSocket.open(folder.socket(), new NodeAdmin(this)));
-            var unused = acting.thenRun(this::serveMachines);
+            var unused = acting.thenRun(() -> serveMachines(true));
+            if (!folder.origin().isCopy()) {
+                CompletableFuture.delayedExecutor(ALONE_SECONDS, TimeUnit.SECONDS)
+                        .execute(() -> serveMachines(false));
+            }
         } catch (IOException | RuntimeException e) {
             abandon();
             throw e;
@@ -170,16 +181,12 @@ public final class RunningNode implements AutoCloseable {
         try {
             return new RunningNode(start);
         } catch (JournalException e) {
-            throw refusal(String.valueOf(e.getMessage()), e, e.isPassing());
+            throw NodeRefusedException.of(String.valueOf(e.getMessage()), e, e.isPassing());
         } catch (InvalidIdentityException | InvalidConfigException e) {
             throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw refusal(FileTrouble.describe(e), e, FileTrouble.isPassing(e));
+            throw NodeRefusedException.of(FileTrouble.describe(e), e, FileTrouble.isPassing(e));
         }
-    }
-
-    private static NodeRefusedException refusal(String message, Throwable cause, boolean passing) {
-        return passing ? NodeRefusedException.passing(message, cause) : new NodeRefusedException(message, cause);
     }
 
     private void end(NodeRefusedException why) {
@@ -197,7 +204,7 @@ public final class RunningNode implements AutoCloseable {
 
     private void meetTwin(Neighbours.Twin twin) {
         var unused = peer.look(known -> {
-            if (twin.isBelieved(neighbours.connected(), neighbour -> believedMicros(known, neighbour))) {
+            if (twin.isBelieved(neighbours.connected(), neighbour -> Succession.believedMicros(known, neighbour))) {
                 boolean wasAway = gate.wasAwaySince(twin.beganMillis());
                 succession
                         .ending(twin, peer.listening().isEmpty(), wasAway, peer.nowMillis())
@@ -212,19 +219,16 @@ public final class RunningNode implements AutoCloseable {
                 known.money().map(money -> money.weightMicros(neighbour)).orElse(0L));
     }
 
-    private static long believedMicros(Peer known, PeerId neighbour) {
-        return known.money()
-                .map(money ->
-                        money.belief().believedMicros(neighbour, money.books().nowSeconds()))
-                .orElse(0L);
-    }
-
-    /** Not before the peer acts: what it repeats of its journal must move no machine. */
-    private void serveMachines() {
+    /** Paid sessions wait until the peer acts: what it repeats of its journal must move no VM. */
+    private void serveMachines(boolean acts) {
         try {
-            office.serve(mesh, peer, identity.peerId(), folder().machineSocket());
+            if (acts) {
+                office.serve(mesh, peer, identity.peerId(), folder().machineSocket());
+            } else if (!neighbours.areThere()) {
+                office.serveAlone(mesh, peer, identity.peerId(), folder().machineSocket());
+            }
         } catch (IOException e) {
-            end(refusal(FileTrouble.describe(e), e, FileTrouble.isPassing(e)));
+            end(NodeRefusedException.of(FileTrouble.describe(e), e, FileTrouble.isPassing(e)));
         }
     }
 
@@ -238,30 +242,12 @@ public final class RunningNode implements AutoCloseable {
         return unconfined;
     }
 
-    private Office.Setup officeSetup() {
-        return new Office.Setup(
-                RentingSettings.kind(config),
-                start.folder().root(),
-                () -> RentingSettings.offered(config, names::idOf),
-                RentingSettings.names(config),
-                neighbours::areConnected,
-                neighbours::connected,
-                log::warn);
+    Providing providing() {
+        return providing;
     }
 
-    /** What the peer of a folder is, as it runs and as it is replayed. */
-    static LivePeer.Self self(NodeFolder folder, Identity identity, NodeConfig config) {
-        var inProtocol = NodeFolder.inProtocol(identity.signer());
-        NetworkTerms terms = folder.networkTerms();
-        return new LivePeer.Self(
-                inProtocol,
-                folder.chainOf(inProtocol),
-                terms,
-                NodeSettings.ofPeer(config, terms.metered() != null),
-                Introductions.of(identity.peerId(), terms, folder.introduced()),
-                config.get(ConfigKey.MACHINES_PRICE),
-                config.get(ConfigKey.PROVEN_MILLIS),
-                new MoneyChoices(config.get(ConfigKey.WITNESSES), config.get(ConfigKey.FORGIVEN_PERCENT)));
+    List<HostedVm> hosted() {
+        return office.hosted();
     }
 
     private <T extends AutoCloseable> T opened(T part) {
@@ -270,18 +256,7 @@ public final class RunningNode implements AutoCloseable {
     }
 
     private LivePeer.Self ownPeer() {
-        return self(start.folder(), identity, config);
-    }
-
-    private @Nullable Recorder recorder() throws IOException {
-        if (!config.get(ConfigKey.RECORDING)) {
-            return null;
-        }
-        var file = start.folder().recording();
-        if (Files.exists(file)) {
-            Files.move(file, file.resolveSibling(file.getFileName() + ".earlier"), StandardCopyOption.REPLACE_EXISTING);
-        }
-        return opened(Recorder.begin(file, config.get(ConfigKey.RECORDING_BYTES)));
+        return PeerSetup.self(start.folder(), identity, config);
     }
 
     private UdpMesh openMesh(LinkListener listener) {
@@ -292,22 +267,7 @@ public final class RunningNode implements AutoCloseable {
                     NodeSettings.ofMesh(config, start.folder()),
                     neighbours.before(office.before(listener)));
         } catch (IOException e) {
-            throw refusal(String.valueOf(e.getMessage()), e, FileTrouble.isPassing(e));
-        }
-    }
-
-    private void serveHttp() {
-        InetSocketAddress where = config.get(ConfigKey.HTTP).orElse(null);
-        if (where != null) {
-            try {
-                opened(HttpStatus.open(where, registry, this::troubles));
-            } catch (IOException e) {
-                throw refusal(
-                        "cannot serve HTTP on " + AddressText.of(where) + ": " + e.getMessage()
-                                + "; set admin.http to another address or to off",
-                        e,
-                        FileTrouble.isPassing(e));
-            }
+            throw NodeRefusedException.of(String.valueOf(e.getMessage()), e, FileTrouble.isPassing(e));
         }
     }
 
@@ -488,7 +448,8 @@ public final class RunningNode implements AutoCloseable {
         @Override
         public void failed(Throwable cause) {
             if (cause instanceof JournalException journal) {
-                end(refusal("the node cannot go on: " + cause.getMessage(), cause, journal.isPassing()));
+                end(NodeRefusedException.of(
+                        "the node cannot go on: " + cause.getMessage(), cause, journal.isPassing()));
             } else {
                 ended.completeExceptionally(cause);
             }

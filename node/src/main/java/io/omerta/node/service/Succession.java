@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.wire.PeerId;
 import java.util.Optional;
 
 /**
@@ -44,5 +46,13 @@ final class Succession {
                 ? Optional.empty()
                 : Optional.of(
                         said + ". This one began later and ends; keep one of the two folders and remove the other");
+    }
+
+    /** The trust limit for a neighbour. */
+    static long believedMicros(Peer known, PeerId neighbour) {
+        return known.money()
+                .map(money ->
+                        money.belief().believedMicros(neighbour, money.books().nowSeconds()))
+                .orElse(0L);
     }
 }

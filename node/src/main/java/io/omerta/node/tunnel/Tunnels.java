@@ -21,6 +21,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,22 +40,29 @@ public final class Tunnels implements AutoCloseable {
         }
     }
 
+    /** A node that uses its own VM holds both ends of a tunnel. */
+    private record End(long session, boolean provider) {}
+
     /** A tunnel that runs. */
     public final class Line {
-        private final long key;
+        private final End key;
         private final PeerId peer;
         private final Worker worker;
         private final Flight flight;
         public final Tunnel tunnel;
 
-        private Line(long key, PeerId peer, boolean provider, Worker worker) {
+        private Line(End key, PeerId peer, Worker worker) {
             this.key = key;
             this.peer = peer;
             this.worker = worker;
             this.flight = flights.computeIfAbsent(peer, unknown -> new Flight());
-            this.tunnel = new Tunnel(key, provider, life, flight, worker, message -> {
+            this.tunnel = new Tunnel(key.session(), key.provider(), life, flight, worker, message -> {
                 traffic.sentBytes.add(message.length);
-                carrier.accept(peer, message);
+                if (peer.equals(self)) {
+                    receive(peer, message, SLEEP_NANOS_MIN, session -> lines.get(new End(session, !key.provider())));
+                } else {
+                    carrier.accept(peer, message);
+                }
             });
         }
 
@@ -99,10 +107,11 @@ public final class Tunnels implements AutoCloseable {
     private final BiConsumer<PeerId, byte[]> carrier;
     private final SecureRandom random = new SecureRandom();
     private final int life = random.nextInt() | 1;
-    private final Map<Long, Line> lines = new LinkedHashMap<>();
+    private final Map<End, Line> lines = new LinkedHashMap<>();
     private final Map<PeerId, Flight> flights = new HashMap<>();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final Traffic traffic = new Traffic();
+    private volatile @Nullable PeerId self;
     private boolean settling;
     private @Nullable ScheduledFuture<?> alarm;
     private long alarmAt = Long.MAX_VALUE;
@@ -110,6 +119,11 @@ public final class Tunnels implements AutoCloseable {
     /** @param carrier sends a message to a peer, or loses it; the first octet is the carrier's */
     public Tunnels(BiConsumer<PeerId, byte[]> carrier) {
         this.carrier = carrier;
+    }
+
+    /** Keeps the tunnels to this node itself within the process; from any thread. */
+    public void loopBack(PeerId own) {
+        self = own;
     }
 
     /** The thread of all tunnels and their sockets. */
@@ -136,8 +150,8 @@ public final class Tunnels implements AutoCloseable {
 
     /** Begins the tunnel of a session; on the thread. */
     public Line open(Hash session, PeerId peer, boolean provider, Worker worker) {
-        long key = keyOf(session);
-        Line line = new Line(key, peer, provider, worker);
+        End key = new End(keyOf(session), provider);
+        Line line = new Line(key, peer, worker);
         lines.put(key, line);
         return line;
     }
@@ -152,6 +166,13 @@ public final class Tunnels implements AutoCloseable {
      * @param roundTripNanos of the path to it
      */
     public void received(PeerId from, byte[] message, long roundTripNanos) {
+        receive(from, message, roundTripNanos, session -> {
+            Line hosted = lines.get(new End(session, true));
+            return hosted != null && hosted.peer.equals(from) ? hosted : lines.get(new End(session, false));
+        });
+    }
+
+    private void receive(PeerId from, byte[] message, long roundTripNanos, LongFunction<@Nullable Line> receiver) {
         Long key = Tunnel.sessionOf(message);
         int bytes = message.length + WAITING_OVERHEAD_BYTES;
         if (key == null || waitingBytes.addAndGet(bytes) > WAITING_BYTES_MAX) {
@@ -161,7 +182,7 @@ public final class Tunnels implements AutoCloseable {
         }
         run(() -> {
             waitingBytes.addAndGet(-bytes);
-            Line line = lines.get(key);
+            Line line = receiver.apply(key);
             if (line != null && line.peer.equals(from)) {
                 traffic.receivedBytes.add(message.length);
                 line.flight.pathTakes(roundTripNanos);

@@ -229,7 +229,7 @@ class MachineBadInputTest {
         try {
             assertRefused(
                     "machine request --image junk --time 2h",
-                    "nothing came of it: the account cannot spend so much\\. .*ask for less time.*");
+                    "the account cannot spend so much: the rental needs 1800.011 credits .*ask for less time.*");
         } finally {
             offer(OFFER);
         }

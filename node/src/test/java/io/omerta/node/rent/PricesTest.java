@@ -11,6 +11,7 @@ import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.tunnel.Tunnels;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -203,7 +204,7 @@ class PricesTest {
         offers(3, Long.MAX_VALUE, 1);
 
         assertEquals(List.of(), tenant.offers());
-        assertEquals(Long.MAX_VALUE / 3_600 - 1, Credits.price(Landlord.RATE_MAX, 1L << 32), 1);
+        assertEquals(Long.MAX_VALUE / 3_600 - 1, Credits.price(MoneyTerms.RATE_MAX, 1L << 32), 1);
     }
 
     @Test

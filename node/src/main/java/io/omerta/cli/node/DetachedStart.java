@@ -1,0 +1,98 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.process.ThisProgram;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.link.AddressText;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Starts a node in a process that outlives the terminal, and waits until it takes commands. */
+record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal terminal) {
+    private static final long START_SECONDS = 120;
+    private static final long JOIN_SECONDS = 30;
+
+    /** macOS has no setsid. The node survives SIGHUP by itself. */
+    private static final String IN_OWN_SESSION = "command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
+
+    /** Returns the node's exit status if it does not start. */
+    int run() throws InterruptedException {
+        NodeFolder folder = node.folder();
+        folder.requireNode();
+        if (folder.isInUse()) {
+            throw new InvalidInputException(
+                    folder.root() + ": the node is running already; see \"omerta node status\"");
+        }
+        Path log = folder.root().resolve("node.log");
+        try {
+            Process process = spawn(log);
+            boolean ready = await(process, START_SECONDS, folder.socket());
+            if (ready && (folder.wasInvited() || config.get(ConfigKey.MACHINES) == ConfigKey.MachineKind.QEMU)) {
+                ready = await(process, JOIN_SECONDS, folder.machineSocket());
+            }
+            if (!process.isAlive()) {
+                terminal.err().println(Files.readString(log).strip());
+                return process.exitValue();
+            }
+            terminal.out().println("started: process " + process.pid() + ", log " + log);
+            config.get(ConfigKey.HTTP)
+                    .ifPresent(at -> terminal.out().println("status page: http://" + AddressText.of(at) + "/"));
+            if (!ready) {
+                terminal.err().println("the node is not ready yet; \"omerta node status\" says what it waits for");
+            }
+            return CliExit.HELD.code();
+        } catch (IOException e) {
+            throw new InvalidInputException("cannot start the node: " + FileTrouble.describe(e), e);
+        }
+    }
+
+    private Process spawn(Path log) throws IOException {
+        char[] passphrase = node.passphrase();
+        if (Files.exists(log)) {
+            Files.move(log, log.resolveSibling("node.log.earlier"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", IN_OWN_SESSION, "omerta"));
+        command.addAll(ThisProgram.words());
+        command.addAll(List.of("node", "start"));
+        command.addAll(node.words());
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
+        try (Writer input = process.outputWriter(StandardCharsets.UTF_8)) {
+            if (passphrase != null) {
+                input.write(passphrase);
+            }
+        }
+        return process;
+    }
+
+    /** Whether the node comes to listen on a socket. The file alone may be left from a crash. */
+    private boolean await(Process process, long seconds, Path socket) throws InterruptedException {
+        for (int tenth = 1; tenth <= seconds * 10 && !process.waitFor(100, TimeUnit.MILLISECONDS); tenth++) {
+            try {
+                DeskClient.open(socket).close();
+                return true;
+            } catch (IOException notYet) {
+                if (tenth % 100 == 0) {
+                    terminal.err().println("waiting for the node to start and reach its network");
+                }
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,101 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.machine.QemuCheck;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.node.wallet.Amount;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Stack;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** The first settings of a new node, for {@code init} and {@code join}. */
+final class NewNodeOptions {
+    @Option(names = "--name", paramLabel = "NAME", description = "The name by which other members see this node.")
+    private @Nullable String name;
+
+    @Option(
+            names = "--share",
+            paramLabel = "PRICE",
+            arity = "0..1",
+            fallbackValue = "free",
+            preprocessor = NotAnInvite.class,
+            description =
+                    "Offer this computer's VMs to members: free (the default), or at so many credits an hour. Needs QEMU.")
+    private @Nullable String share;
+
+    /** Keeps "join --share INVITE" from taking the invite for a price. */
+    static final class NotAnInvite implements CommandLine.IParameterPreprocessor {
+        @Override
+        public boolean preprocess(
+                Stack<String> arguments,
+                CommandSpec command,
+                CommandLine.Model.ArgSpec option,
+                Map<String, Object> info) {
+            if (!arguments.isEmpty() && arguments.peek().contains("://")) {
+                arguments.push("free");
+            }
+            return false;
+        }
+    }
+
+    /** Checks the options; to be called before the node is created. */
+    Map<ConfigKey<?>, String> settings(Terminal terminal) {
+        Map<ConfigKey<?>, String> settings = new LinkedHashMap<>();
+        if (name != null && !read("--name", ConfigKey.NAME, name).isEmpty()) {
+            settings.put(ConfigKey.NAME, '"' + name + '"');
+        }
+        if (share != null) {
+            settings.put(ConfigKey.MACHINES, "qemu");
+            settings.put(
+                    ConfigKey.MACHINES_PRICE,
+                    share.equalsIgnoreCase("free")
+                            ? "0"
+                            : Amount.text(read("--share takes free or a price", ConfigKey.MACHINES_PRICE, share)));
+            try {
+                QemuCheck.find().weakness().ifPresent(why -> terminal.err()
+                        .println("warning: the node will not start yet: " + why
+                                + "; or set machines.allow_unconfined: true"));
+            } catch (IOException e) {
+                throw new InvalidInputException("--share: " + e.getMessage() + ". No node was created", e);
+            }
+        }
+        return settings;
+    }
+
+    private static <T> T read(String option, ConfigKey<T> key, String text) {
+        try {
+            return key.reader().apply(text);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(option + ": " + e.getMessage(), e);
+        }
+    }
+
+    static void write(Map<ConfigKey<?>, String> settings, NodeFolder folder, Terminal terminal) {
+        if (settings.isEmpty()) {
+            return;
+        }
+        try {
+            Files.writeString(folder.config(), NodeConfig.template(settings));
+        } catch (IOException e) {
+            throw new InvalidInputException(
+                    "the node was created without --name and --share: " + FileTrouble.describe(e), e);
+        }
+        String price = settings.get(ConfigKey.MACHINES_PRICE);
+        if (price != null) {
+            terminal.out()
+                    .println("sharing: " + ConfigKey.MACHINES_COUNT.initial() + " VM with up to "
+                            + ConfigKey.MACHINES_MEMORY.initial() + ", "
+                            + (price.equals("0") ? "free for all members" : "at " + price + " credits an hour"));
+        }
+    }
+}

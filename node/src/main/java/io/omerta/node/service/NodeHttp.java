@@ -1,0 +1,129 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.link.AddressText;
+import io.omerta.node.ops.HttpStatus;
+import io.omerta.node.ops.StatusPage;
+import io.omerta.node.rent.DeskClient;
+import io.omerta.node.wallet.Amount;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What a node serves on {@code admin.http}. */
+final class NodeHttp {
+    private NodeHttp() {}
+
+    static HttpStatus open(InetSocketAddress where, PrometheusRegistry registry, RunningNode node) {
+        NodeAdmin admin = new NodeAdmin(node);
+        try {
+            return HttpStatus.open(where, registry, node::troubles).withPage(() -> page(node, admin));
+        } catch (IOException e) {
+            throw NodeRefusedException.of(
+                    "cannot serve HTTP on " + AddressText.of(where) + ": " + e.getMessage()
+                            + "; set admin.http to another address or to off",
+                    e,
+                    FileTrouble.isPassing(e));
+        }
+    }
+
+    private static String page(RunningNode node, NodeAdmin admin) {
+        JsonNode status = admin.status();
+        List<String> attention = Stream.of("troubles", "warnings")
+                .flatMap(field -> status.path(field).valueStream())
+                .map(JsonNode::asText)
+                .toList();
+        return new StatusPage("Omerta node " + node.names().text(node.peerId()))
+                .paragraph("Network " + status.path("network").asText() + ", UDP port " + node.port() + ", up for "
+                        + duration(status.path("uptime_seconds").asLong()) + ".")
+                .heading("Needs attention")
+                .alerts(attention, "Nothing.")
+                .heading("Credits")
+                .table(
+                        List.of("Earned", "Spent", "Free", "Locked", "Not yet confirmed"),
+                        credits(node),
+                        "This network has no money.")
+                .heading("VMs on this computer")
+                .paragraph("Offer: " + status.path("offer").asText() + ".")
+                .table(
+                        List.of("VM", "Consumer", "State", "CPUs", "Memory", "Credits an hour", "Age"),
+                        hosted(node),
+                        "No VM runs here.")
+                .heading("VMs that this node rents")
+                .table(
+                        List.of("VM", "Provider", "State", "Image", "Credits an hour", "Until", "Problem"),
+                        rented(node),
+                        "None.")
+                .heading("Peers")
+                .table(
+                        List.of("Name", "Id", "Connection", "Round trip"),
+                        admin.peers()
+                                .path("peers")
+                                .valueStream()
+                                .map(NodeHttp::peer)
+                                .toList(),
+                        "None. \"omerta node invite\" creates an invite.")
+                .html();
+    }
+
+    private static List<List<String>> credits(RunningNode node) {
+        try {
+            JsonNode wallet = new NodeMoney(node).wallet();
+            return List.of(Stream.of("earned", "spent", "free", "locked", "incoming")
+                    .map(kind -> wallet.path(kind + "_credits").asText())
+                    .toList());
+        } catch (NodeRefusedException noMoney) {
+            return List.of();
+        }
+    }
+
+    private static List<List<String>> hosted(RunningNode node) {
+        return node.hosted().stream()
+                .map(vm -> List.of(
+                        vm.id(),
+                        node.names().text(vm.consumer()),
+                        vm.state(),
+                        "" + vm.size().cpus(),
+                        (vm.size().memoryBytes() >> 20) + " MiB",
+                        Amount.text(vm.microsPerHour()),
+                        duration(vm.seconds())))
+                .toList();
+    }
+
+    private static List<List<String>> rented(RunningNode node) {
+        try {
+            return DeskClient.rented(node.folder().machineSocket())
+                    .valueStream()
+                    .filter(vm -> !vm.path("state").asText().equals("over"))
+                    .map(vm -> List.of(
+                            vm.path("id").asText(),
+                            node.names().text(vm.path("provider").asText()),
+                            vm.path("state").asText(),
+                            vm.path("image").asText(),
+                            vm.path("credits_per_hour").asText(),
+                            vm.path("until").asText(),
+                            vm.path("renewal_problem").asText(vm.path("problem").asText())))
+                    .toList();
+        } catch (IOException starting) {
+            return List.of();
+        }
+    }
+
+    private static List<String> peer(JsonNode peer) {
+        boolean connected = peer.path("connected").asBoolean();
+        return List.of(
+                peer.path("name").asText(),
+                peer.path("short_id").asText(),
+                !connected ? "offline" : peer.path("relay").asText().isEmpty() ? "direct" : "relayed",
+                connected ? peer.path("round_trip_ms").asText() + " ms" : "");
+    }
+
+    private static String duration(long seconds) {
+        return seconds < 60
+                ? seconds + " s"
+                : (seconds < 3_600 ? "" : seconds / 3_600 + " h ") + seconds / 60 % 60 + " min";
+    }
+}

@@ -1,0 +1,42 @@
+package io.omerta.node.service;
+
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.identity.Identity;
+import io.omerta.node.peer.LivePeer;
+import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.recording.Recorder;
+import io.omerta.protocol.money.node.MoneyChoices;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/** What the protocol engine of a node is started with. */
+final class PeerSetup {
+    private PeerSetup() {}
+
+    /** What the peer of a folder is, as it runs and as it is replayed. */
+    static LivePeer.Self self(NodeFolder folder, Identity identity, NodeConfig config) {
+        var inProtocol = NodeFolder.inProtocol(identity.signer());
+        NetworkTerms terms = folder.networkTerms();
+        return new LivePeer.Self(
+                inProtocol,
+                folder.chainOf(inProtocol),
+                terms,
+                NodeSettings.ofPeer(config, terms.metered() != null),
+                Introductions.of(identity.peerId(), terms, folder.introduced()),
+                config.get(ConfigKey.MACHINES_PRICE),
+                config.get(ConfigKey.PROVEN_MILLIS),
+                new MoneyChoices(config.get(ConfigKey.WITNESSES), config.get(ConfigKey.FORGIVEN_PERCENT)));
+    }
+
+    /** Starts a recording, and keeps the one before. */
+    static Recorder recorder(NodeFolder folder, NodeConfig config) throws IOException {
+        Path file = folder.recording();
+        if (Files.exists(file)) {
+            Files.move(file, file.resolveSibling(file.getFileName() + ".earlier"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        return Recorder.begin(file, config.get(ConfigKey.RECORDING_BYTES));
+    }
+}

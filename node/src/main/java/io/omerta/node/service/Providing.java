@@ -1,0 +1,146 @@
+package io.omerta.node.service;
+
+import io.omerta.node.availability.AvailabilityWatch;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.host.HostClock;
+import io.omerta.node.ops.EventLog;
+import io.omerta.node.peer.SessionBook;
+import io.omerta.node.platform.SystemSensors;
+import io.omerta.node.rent.OfferPause;
+import io.omerta.node.rent.OfferTerms;
+import io.omerta.node.rent.Office;
+import io.omerta.node.rent.offer.HourlyPrice;
+import io.omerta.node.rent.provider.HostedVm;
+import io.omerta.node.rent.provider.RentalLog;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The owner's control of what a node offers: configuration, pause, drain and rules. Logs rentals and changes of the offer. */
+final class Providing {
+    private final Supplier<NodeConfig> config;
+    private final NodeFolder folder;
+    private final PeerNames names;
+    private final HostClock clock;
+    private final EventLog log;
+    private final OfferPause pause;
+    private final AvailabilityWatch rules;
+    private volatile boolean isDraining;
+    private long seconds;
+    private String loggedReason = "";
+    private Optional<String> loggedNames = Optional.empty();
+
+    Providing(RunningNode.Start start, Supplier<NodeConfig> config, PeerNames names) {
+        this.config = config;
+        this.folder = start.folder();
+        this.names = names;
+        this.clock = start.clock();
+        this.log = start.log();
+        this.pause = new OfferPause(folder.root());
+        this.rules = new AvailabilityWatch(() -> RentingSettings.rules(config.get()), SystemSensors::new);
+    }
+
+    Office.Setup setup(Neighbours neighbours) {
+        NodeConfig now = config.get();
+        return new Office.Setup(
+                RentingSettings.kind(now),
+                folder.root(),
+                this::offered,
+                RentingSettings.names(now),
+                neighbours::areConnected,
+                neighbours::connected,
+                log::warn,
+                now.get(ConfigKey.MACHINES_ARCHITECTURE),
+                names::idOf);
+    }
+
+    private OfferTerms offered() {
+        OfferTerms terms = RentingSettings.offered(config.get(), names::idOf)
+                .during(rules.at(Instant.EPOCH.plusNanos(clock.wallNanos()).atZone(ZoneId.systemDefault())));
+        return isDraining || pause.isOn() ? terms.withdrawn() : terms;
+    }
+
+    /** Why a provider offers nothing now, or an empty text. */
+    private String withdrawal() {
+        if (isDraining) {
+            return "draining; the node stops after its last rental";
+        }
+        if (pause.isOn()) {
+            return "paused until \"omerta node resume\"";
+        }
+        OfferTerms terms = offered();
+        return terms.count() == 0 ? "machines.count is 0" : terms.availability().reason();
+    }
+
+    /** The offer in one line. */
+    String summary() {
+        if (RentingSettings.kind(config.get()) == Office.Kind.NONE) {
+            return "none (machines.kind)";
+        }
+        String reason = withdrawal();
+        HourlyPrice price = offered().price();
+        return !reason.isEmpty()
+                ? "withdrawn: " + reason
+                : price.isFree() ? "open, free" : "open, at " + price.text() + " credits an hour";
+    }
+
+    void drain(boolean on) {
+        isDraining = on;
+    }
+
+    boolean isDraining() {
+        return isDraining;
+    }
+
+    /** Names to which the configuration grants something, and which no peer has yet. */
+    List<String> unknownNames() {
+        return offered().audience().unknownNames();
+    }
+
+    Optional<String> warning() {
+        return Optional.of(unknownNames())
+                .filter(unknown -> !unknown.isEmpty())
+                .map(unknown -> "machines.free_for or machines.consumers: no peer is called "
+                        + String.join(", ", unknown) + "; name one with \"omerta node name ID=NAME\"");
+    }
+
+    /** @param stop is called when a drain is complete */
+    AutoCloseable watch(Office office, SessionBook book, Runnable stop) {
+        RentalLog rentals = new RentalLog(log, names::text, office::machineOf);
+        book.listen(rentals);
+        rules.sample();
+        Recurring steps = new Recurring("providing", Duration.ofSeconds(1), Duration.ofSeconds(1), () -> {
+            boolean wasDraining = isDraining;
+            List<HostedVm> hosted = office.hosted();
+            rentals.update(hosted);
+            if (++seconds % AvailabilityWatch.SAMPLE_SECONDS == 0) {
+                rules.sample();
+            }
+            logChanges();
+            if (wasDraining && hosted.isEmpty() && office.size() == 0 && rentals.isEmpty()) {
+                stop.run();
+            }
+        });
+        return () -> {
+            steps.close();
+            rentals.endAll();
+        };
+    }
+
+    private void logChanges() {
+        String reason = withdrawal();
+        if (!reason.equals(loggedReason)) {
+            log.info("offer changed", "now", summary());
+        }
+        loggedReason = reason;
+        Optional<String> unknown = warning();
+        if (!unknown.equals(loggedNames)) {
+            unknown.ifPresent(log::warn);
+        }
+        loggedNames = unknown;
+    }
+}
