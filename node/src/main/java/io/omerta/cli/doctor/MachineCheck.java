@@ -60,7 +60,7 @@ public record MachineCheck(String name, Status status, String detail, String rem
                         "memory",
                         Status.WARN,
                         detail + "; large networks may not fit",
-                        "set OMERTA_JAVA_OPTS=-Xmx2g if the machine has it");
+                        "set OMERTA_JAVA_OPTS=-Xmx2g if the computer has it");
     }
 
     /** @param folder where results are to go; need not exist */

@@ -67,14 +67,14 @@ public final class RentingCheck {
             return new MachineCheck(
                     GUEST,
                     MachineCheck.Status.WARN,
-                    "none boots from the image \"" + IMAGE + "\", which \"omerta machine image make\" makes anew: "
+                    "none boots from the image \"" + IMAGE + "\", which \"omerta machine image make\" rebuilds: "
                             + DeskClient.printable(String.valueOf(e.getMessage())),
                     "");
         }
         return new MachineCheck(
                 GUEST,
                 MachineCheck.Status.OK,
-                "none was booted, for " + node.root() + " has no image; machines run " + MachineTrial.speed(found),
+                "none was booted, for " + node.root() + " has no image; VMs run " + MachineTrial.speed(found),
                 "after " + (Files.exists(node.config()) ? "" : "\"omerta node init\" and ")
                         + "\"omerta machine image make\" this check boots one");
     }

@@ -50,8 +50,8 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     public Integer call() throws InterruptedException {
         if (!copy()) {
             throw new NodeRefusedException(
-                    "not all was copied, for the reason above; what has arrived stays, and on a machine the"
-                            + " last file may be cut short. A machine keeps its files in its --memory, or on its --disk");
+                    "not all was copied, for the reason above; what has arrived stays, and on a VM the"
+                            + " last file may be cut short. A VM keeps its files in its --memory, or on its --disk");
         }
         sayWhere();
         return CliExit.HELD.code();
@@ -81,7 +81,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         if (target.matches()
                 || sources.size() < from.size()
                 || sources.stream().map(source -> source.group(1)).distinct().count() > 1) {
-            throw new InvalidInputException("one side of a copy is this computer, the other one machine, as ID:PATH");
+            throw new InvalidInputException("one side of a copy is this computer, the other one VM, as ID:PATH");
         }
         List<Source> remote =
                 sources.stream().map(source -> Source.of(remote(source))).toList();
@@ -89,7 +89,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         try {
             Files.createDirectories(Path.of(to));
         } catch (IOException e) {
-            throw new InvalidInputException(to + ": this is no folder, and none can be made there");
+            throw new InvalidInputException(to + ": not a folder, and cannot be created");
         }
         boolean whole = true;
         for (Map.Entry<Path, List<String>> folder : byFolder(remote).entrySet()) {
@@ -187,7 +187,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
             List<String> links = following ? List.of() : fetched.dropLinks(names);
             List<String> unasked = fetched.keep(names);
             if (!unasked.isEmpty()) {
-                throw new NodeRefusedException("the machine has also sent \"" + DeskClient.printable(unasked.get(0))
+                throw new NodeRefusedException("the VM has also sent \"" + DeskClient.printable(unasked.get(0))
                         + "\", which was not asked for and is left out: do not trust what has come from it");
             }
             boolean hasLinked = links.isEmpty() || fetch(id, folder, links, true, to);

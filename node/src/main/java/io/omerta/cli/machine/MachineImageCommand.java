@@ -349,7 +349,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             if (cloud != null) {
                 long bytes = CloudDisk.diskBytes(cloud);
                 Image.Part part = store.add(Image.Role.CLOUD, cloud);
-                terminal.err().println("its machines need a provider that offers " + (bytes >> 20) + " MiB of disk");
+                terminal.err().println("its VMs need a provider that offers " + (bytes >> 20) + " MiB of disk");
                 return List.of(part);
             }
             List<Image.Part> parts = new ArrayList<>();
@@ -359,7 +359,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
                 Image.Part disk = Files.isDirectory(root) ? packed(store, root) : store.add(Image.Role.ROOT, root);
                 if (initramfs == null && !RootDisk.isPacked(store.file(disk))) {
                     terminal.err()
-                            .println(root + " is no SquashFS: machines run the small image, and find the file as"
+                            .println(root + " is not SquashFS: VMs run the small image, and find the file as"
                                     + " /dev/vda. For a system that is in it, unpack it and give --root the folder");
                 }
                 parts.add(disk);

@@ -42,7 +42,7 @@ final class MachineListCommand implements Callable<Integer> {
             return CliExit.HELD.code();
         }
         if (machines.isEmpty()) {
-            terminal.out().println("no machine is rented");
+            terminal.out().println("no VM is rented");
             return CliExit.HELD.code();
         }
         PeerNames names = desk.folder().names();

@@ -39,7 +39,7 @@ final class MachineOffersCommand implements Callable<Integer> {
         if (json) {
             terminal.out().println(offers.toPrettyString());
         } else if (offers.isEmpty()) {
-            terminal.out().println("nobody who can be reached offers machines");
+            terminal.out().println("no reachable peer offers VMs");
         } else {
             PeerNames names = desk.folder().names();
             List<List<String>> rows = new ArrayList<>();

@@ -42,7 +42,7 @@ final class MachineRequestCommand implements Callable<Integer> {
             terminal.out().println(rented.<ObjectNode>deepCopy().without("lent").toPrettyString());
         } else {
             String id = rented.path("id").asText();
-            terminal.err().println("its provider can read the machine's memory: keep what it must not see elsewhere");
+            terminal.err().println("its provider can read the VM's memory: keep secrets out of it");
             terminal.err().println("next: omerta machine ssh " + id);
             terminal.out().println(id);
         }

@@ -78,7 +78,7 @@ final class MachineRunCommand implements Callable<Integer> {
         try {
             desk.ask(DeskClient.command("release").put("id", id));
         } catch (NodeRefusedException stopped) {
-            terminal.err().println("the machine " + id + " is given back when the node runs again");
+            terminal.err().println("the VM " + id + " is released when the node runs again");
         }
     }
 }

@@ -18,14 +18,14 @@ final class MachineSilence {
         String id = machine.path("id").asText();
         String obstacle = machine.path("silent_because").asText();
         return machine.has("silent_seconds")
-                ? Optional.of("the machine " + id + " has not answered for "
+                ? Optional.of("the VM " + id + " has not answered for "
                         + machine.path("silent_seconds").asLong()
                         + " s" + (obstacle.isEmpty() ? "" : ": " + obstacle)
                         + "; it is waited for "
                         + (machine.path("credits_per_hour").asText().equals("0")
                                 ? "until its lease ends"
                                 : "up to ten minutes plus the time that it has run")
-                        + ", or given back by: omerta machine release "
+                        + ", or released by: omerta machine release "
                         + id)
                 : Optional.empty();
     }
@@ -38,7 +38,7 @@ final class MachineSilence {
                 Optional<String> silence = of(machine);
                 if (silence.isPresent() != told) {
                     told = silence.isPresent();
-                    return silence.or(() -> Optional.of("the machine " + id + " answers again"));
+                    return silence.or(() -> Optional.of("the VM " + id + " answers again"));
                 }
                 if (!warned && machine.has("renews_from") && machine.has("renewal_problem")) {
                     warned = true;

@@ -164,7 +164,7 @@ public record MachineSsh(Path socket, String id, String key) {
             try {
                 ending(DeskClient.rented(socket), id).ifPresent(say);
             } catch (IOException | RentException e) {
-                say.accept("the node has stopped, through which the machine is reached");
+                say.accept("the node has stopped, through which the VM is reached");
             }
         }
         return exitCode;
@@ -189,7 +189,7 @@ public record MachineSsh(Path socket, String id, String key) {
             if (machine.path("id").asText().equals(id)
                     && !machine.path("state").asText().equals("running")) {
                 String problem = DeskClient.printable(machine.path("problem").asText());
-                return Optional.of("the machine " + id + " is gone: "
+                return Optional.of("the VM " + id + " is gone: "
                         + (problem.isEmpty() ? "its --time is over, or it was released" : problem));
             }
         }

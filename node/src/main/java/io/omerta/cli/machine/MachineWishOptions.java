@@ -105,7 +105,7 @@ public final class MachineWishOptions {
             names = "--network",
             paramLabel = "NAME",
             description =
-                    "Give it a place in a private network, where machines that you rent with the same name reach each"
+                    "Give it a place in a private network, where VMs that you rent with the same name reach each"
                             + " other as worker-0.swarm, worker-1.swarm and so on (default: it is alone). Not for a swarm, which has its own.")
     private String network = "";
 
@@ -129,7 +129,7 @@ public final class MachineWishOptions {
                     .replaceFirst("^\\uFEFF", "") // with these two, neither cloud-init nor a shell knows the first line
                     .replace("\r\n", "\n");
         } catch (CharacterCodingException e) {
-            throw new InvalidInputException("--user-data: " + file + " is no text in UTF-8", e);
+            throw new InvalidInputException("--user-data: " + file + " is not UTF-8 text", e);
         } catch (IOException e) {
             throw new InvalidInputException("--user-data: " + file + ": " + FileTrouble.reason(e), e);
         }

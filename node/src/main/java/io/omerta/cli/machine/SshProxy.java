@@ -17,7 +17,7 @@ final class SshProxy {
                 PortPipe.main(new String[] {arguments[0], id, arguments[2]});
                 return;
             }
-            System.err.println("error: \"" + id + "\" is not a machine's id; \"omerta machine list\" shows the ids");
+            System.err.println("error: \"" + id + "\" is not a VM's id; \"omerta machine list\" shows the ids");
         } catch (IOException e) {
             System.err.println("error: no node answers at " + arguments[0] + "; run \"omerta node start\"");
         }

@@ -27,7 +27,7 @@ public final class StopNotice {
     public static List<String> lines(NodeFolder node) {
         return CompletableFuture.supplyAsync(() -> asked(node), StopNotice::onOwnThread)
                 .completeOnTimeout(
-                        List.of("the node does not say which machines it has"), PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        List.of("the node does not say which VMs it has"), PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 
@@ -43,7 +43,7 @@ public final class StopNotice {
         UnaryOperator<String> named = names(node);
         try {
             for (JsonNode machine : rentedOut(node)) {
-                lines.add("ends machine " + machine.path("session").asText().substring(0, ID_DIGITS) + " of "
+                lines.add("ends VM " + machine.path("session").asText().substring(0, ID_DIGITS) + " of "
                         + named.apply(machine.path("consumer").asText()) + ": "
                         + machine.path("state").asText() + ", "
                         + (machine.path("memory_bytes").asLong() >> 20) + " MiB, for "
@@ -52,12 +52,12 @@ public final class StopNotice {
             for (JsonNode machine : DeskClient.rented(node.machineSocket())) {
                 boolean runs = machine.path("state").asText().equals("running");
                 if (runs && machine.path("credits_per_hour").asText().equals("0")) {
-                    lines.add("leaves the rented machine " + machine.path("id").asText()
+                    lines.add("leaves the rented VM " + machine.path("id").asText()
                             + " without a network; its free lease lasts until "
                             + machine.path("locked_until").asText());
                 } else if (runs) {
-                    lines.add("leaves the rented machine " + machine.path("id").asText()
-                            + " without a network; unless its job is detached, it stands still within a minute and is"
+                    lines.add("leaves the rented VM " + machine.path("id").asText()
+                            + " without a network; unless its job is detached, it is paused within a minute and is"
                             + " deleted after ten minutes plus the time that it has run");
                 }
             }

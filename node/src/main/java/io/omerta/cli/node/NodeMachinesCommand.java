@@ -62,7 +62,7 @@ final class NodeMachinesCommand implements Callable<Integer> {
             new TextTable(rows, List.of(false, false, false, true, true, true))
                     .print(terminal.out(), TextTable.widthColumns(terminal));
         } else {
-            terminal.out().println("no machine is rented out");
+            terminal.out().println("no VM is rented out");
         }
         if (isPaused) {
             terminal.out().println("paused: no new VMs and no renewals until \"omerta node resume\"");

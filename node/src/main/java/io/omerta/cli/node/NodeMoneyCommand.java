@@ -60,7 +60,7 @@ final class NodeMoneyCommand implements Callable<Integer> {
 
     @Option(
             names = "--carry-over",
-            description = "List what members have earned and spent in version 1. The node must run.")
+            description = "List what members have earned and spent in protocol v1. The node must run.")
     private boolean carriesOver;
 
     @Option(
@@ -72,7 +72,7 @@ final class NodeMoneyCommand implements Callable<Integer> {
     @Option(names = "--without-absent", description = "Make that list although the chains of some members are missing.")
     private boolean withoutAbsent;
 
-    @Option(names = "--without-open", description = "Make that list although sessions of version 1 are not settled.")
+    @Option(names = "--without-open", description = "Make that list although sessions of protocol v1 are not settled.")
     private boolean withoutOpen;
 
     @Mixin

@@ -61,7 +61,7 @@ final class NodeReplayCommand implements Callable<Integer> {
         terminal.out().println("different at " + result.difference());
         terminal.err()
                 .println(
-                        "this is a fault only if the recording was made by this very program, with the same omerta.yaml and"
+                        "this is a bug only if the recording was made by this very program, with the same omerta.yaml and"
                                 + " terms; if not, start the node, which begins a new recording");
         return CliExit.INTERNAL_ERROR.code();
     }

@@ -65,7 +65,7 @@ public final class MachineDeskOptions {
         } catch (IOException e) {
             throw new NodeRefusedException(
                     folder.isInUse()
-                            ? "the node does not act yet; \"omerta node status\" says what it waits for"
+                            ? "the node is not ready yet; \"omerta node status\" says what it waits for"
                             : "no node runs in " + folder.root() + "; start it with \"omerta node start\"",
                     e);
         }

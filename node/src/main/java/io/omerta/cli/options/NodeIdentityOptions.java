@@ -50,7 +50,7 @@ public final class NodeIdentityOptions {
         char[] passphrase = firstLine(file);
         if (passphrase != null && passphrase.length == 0) {
             throw new InvalidInputException(
-                    file + ": its first line is empty, which would seal nothing; write the passphrase there");
+                    file + ": its first line is empty, which would encrypt nothing; write the passphrase there");
         }
         return passphrase;
     }
@@ -65,7 +65,7 @@ public final class NodeIdentityOptions {
                     .replaceFirst("^\\uFEFF", "")
                     .toCharArray();
         } catch (CharacterCodingException e) {
-            throw new InvalidInputException(file + ": the passphrase is no text in UTF-8; save it as that", e);
+            throw new InvalidInputException(file + ": the passphrase is not UTF-8 text; save it as that", e);
         } catch (IOException e) {
             throw new InvalidInputException(file + ": the passphrase cannot be read: " + FileTrouble.reason(e), e);
         }

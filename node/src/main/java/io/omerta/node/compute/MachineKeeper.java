@@ -51,7 +51,7 @@ final class MachineKeeper implements AutoCloseable {
     private final Map<Hash, String> failures = new ConcurrentHashMap<>();
     private final ExecutorService workers;
     private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "machines left");
+        Thread thread = new Thread(task, "VMs left");
         thread.setDaemon(true);
         return thread;
     });
@@ -68,7 +68,7 @@ final class MachineKeeper implements AutoCloseable {
         this.room = new MachineRoom(machines, folder, troubles);
         this.tenant = tenant;
         this.troubles = troubles;
-        room.present().forEach(session -> removeLater(session, "left by an earlier life", RETRY_SECONDS));
+        room.present().forEach(session -> removeLater(session, "left by an earlier run", RETRY_SECONDS));
     }
 
     /** Makes a machine, if there is none. */
@@ -125,7 +125,7 @@ final class MachineKeeper implements AutoCloseable {
         try {
             Machines.Running machine = room.create(session);
             running.put(session, machine);
-            machine.onTrouble(line -> troubles.accept("machine of session " + session.toHex() + ": " + line));
+            machine.onTrouble(line -> troubles.accept("VM of session " + session.toHex() + ": " + line));
             machine.onEnd(() -> {
                 if (running.remove(session) != null) {
                     tenant.died(session);
@@ -140,7 +140,7 @@ final class MachineKeeper implements AutoCloseable {
                 }
                 failures.put(session, String.valueOf(e.getMessage()));
                 // What the machine wrote is its consumer's, and stays out of the log.
-                troubles.accept("machine of session " + session.toHex() + " was not made: "
+                troubles.accept("VM of session " + session.toHex() + " was not created: "
                         + String.valueOf(e.getMessage()).split("; its console|\n", 2)[0]);
                 tenant.failed(session);
             }
@@ -170,7 +170,7 @@ final class MachineKeeper implements AutoCloseable {
             before = left.put(session, why);
         }
         if (!why.equals(before)) {
-            troubles.accept("machine of session " + session.toHex() + " is not gone: " + why);
+            troubles.accept("VM of session " + session.toHex() + " is not gone: " + why);
         }
         try {
             var unused = later.schedule(
@@ -217,7 +217,7 @@ final class MachineKeeper implements AutoCloseable {
         workers.shutdown();
         try {
             if (!workers.awaitTermination(CLOSING_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("a machine is still being made or removed; the next start removes it");
+                throw new IOException("a VM is still being created or removed; the next start removes it");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

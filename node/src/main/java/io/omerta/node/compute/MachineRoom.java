@@ -74,8 +74,7 @@ final class MachineRoom implements Closeable {
             try {
                 remove(session);
             } catch (IOException e) {
-                troubles.accept(
-                        "machine of session " + session.toHex() + " is still there: " + FileTrouble.describe(e));
+                troubles.accept("VM of session " + session.toHex() + " is still there: " + FileTrouble.describe(e));
             }
         }
         if (!failed) {
@@ -93,7 +92,7 @@ final class MachineRoom implements Closeable {
                     try {
                         delete(path);
                     } catch (IOException e) {
-                        troubles.accept("a folder among the machines cannot be deleted: " + FileTrouble.describe(e));
+                        troubles.accept("a folder among the VMs cannot be deleted: " + FileTrouble.describe(e));
                     }
                 } else if (present.stream().noneMatch(left -> folderOf(left).equals(path))) {
                     present.add(Hash.of(Arrays.copyOf(HexFormat.of().parseHex(name), Hash.BYTES)));

@@ -72,7 +72,7 @@ public final class ProcessMachines implements Machines {
     /** Two sessions may have been offered the last place. */
     private synchronized void takePlace(Hash session) throws IOException {
         if (!hasRoom(session)) {
-            throw new IOException("all of its machines are taken");
+            throw new IOException("all of its VMs are taken");
         }
         made.add(session);
     }

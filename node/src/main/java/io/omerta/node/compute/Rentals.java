@@ -389,8 +389,8 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
     public List<String> troubles() {
         List<String> troubles = new ArrayList<>();
         keeper.left()
-                .forEach((session, why) -> troubles.add(
-                        "the machine of session " + session.toHex().substring(0, 16) + " is not gone: " + why));
+                .forEach((session, why) ->
+                        troubles.add("the VM of session " + session.toHex().substring(0, 16) + " is not gone: " + why));
         return troubles;
     }
 

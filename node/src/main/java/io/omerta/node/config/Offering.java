@@ -37,7 +37,7 @@ final class Offering {
     static long memory(String text) {
         long bytes = Quantity.bytes(text);
         if (bytes < MachineSize.MEMORY_BYTES_MIN) {
-            throw new IllegalArgumentException("a machine has at least 128 MiB");
+            throw new IllegalArgumentException("a VM has at least 128 MiB");
         }
         return bytes;
     }
@@ -59,7 +59,7 @@ final class Offering {
                         Quantity.addressOrOff(text)
                                 .orElseThrow(
                                         () -> new IllegalArgumentException(
-                                                "it is system or address:port; a machine that is rented with --allow none looks up no names")));
+                                                "it is system or address:port; a VM that is rented with --allow none looks up no names")));
     }
 
     /** In millionths. */

@@ -56,7 +56,7 @@ final class YamlValues {
         } catch (JsonProcessingException e) {
             throw read.invalid(
                     e.getLocation(),
-                    "this is no YAML: "
+                    "this is not valid YAML: "
                             + e.getOriginalMessage()
                                     .lines()
                                     .filter(line -> !line.startsWith(" ")) // where it is, which is said already

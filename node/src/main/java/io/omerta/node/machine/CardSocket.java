@@ -100,13 +100,15 @@ public final class CardSocket implements Tunnels.Worker {
         opened.awaitUninterruptibly();
         if (!opened.isSuccess()) {
             throw new IOException(
-                    "the machine's card cannot be made: " + opened.cause().getMessage(), opened.cause());
+                    "the VM's virtual NIC cannot be created: " + opened.cause().getMessage(), opened.cause());
         }
         CardSocket socket = opened.getNow();
         if (!socket.bound.awaitUninterruptibly().isSuccess()) {
             socket.close(tunnels);
             throw new IOException(
-                    "the machine's card cannot be made: " + socket.bound.cause().getMessage(), socket.bound.cause());
+                    "the VM's virtual NIC cannot be created: "
+                            + socket.bound.cause().getMessage(),
+                    socket.bound.cause());
         }
         return socket;
     }

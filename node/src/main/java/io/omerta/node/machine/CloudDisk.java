@@ -36,7 +36,7 @@ public final class CloudDisk {
         }
         int version = header.limit() == HEADER_BYTES && header.getInt(0) == MAGIC ? header.getInt(VERSION_AT) : 0;
         if (version != 2 && version != 3) {
-            throw new IOException("the cloud image is no qcow2 file" + REMEDY);
+            throw new IOException("the cloud image is not a qcow2 file" + REMEDY);
         }
         long features = version == 2 ? 0 : header.getLong(FEATURES_AT);
         if (header.getLong(BACKING_FILE_AT) != 0 || (features & DATA_FILE) != 0) {

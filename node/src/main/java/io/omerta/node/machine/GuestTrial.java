@@ -31,8 +31,7 @@ public final class GuestTrial {
     public static String speed(QemuCheck check, Scopes scopes, ImageStore images, Image image) throws IOException {
         QemuMachines.Speed speed =
                 boot(check, scopes, Accelerator.Choice.ofUser(), Accelerator.present(), images, image);
-        String booted =
-                String.format(Locale.ROOT, "a guest has booted in %.1f s; machines run ", speed.bootMillis() / 1e3);
+        String booted = String.format(Locale.ROOT, "a guest has booted in %.1f s; VMs run ", speed.bootMillis() / 1e3);
         return booted
                 + (speed.accelerator().equals(Accelerator.TCG.word())
                         ? MachineTrial.emulated()

@@ -276,9 +276,9 @@ public final class ImageStore {
             }
             return new Image(parts, Architecture.parse(json.path("architecture").asText("amd64")));
         } catch (JsonProcessingException e) {
-            throw new IOException(file + ": this is no list of an image's parts; make or add the image again", e);
+            throw new IOException(file + ": this is not a list of an image's parts; make or add the image again", e);
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + ": this is no list of an image's parts: " + e.getMessage(), e);
+            throw new IOException(file + ": this is not a list of an image's parts: " + e.getMessage(), e);
         }
     }
 

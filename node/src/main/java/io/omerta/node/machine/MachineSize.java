@@ -27,7 +27,7 @@ public record MachineSize(int cpus, long memoryBytes, long scratchBytes) {
 
     public MachineSize {
         if (cpus < 1 || memoryBytes < MEMORY_BYTES_MIN) {
-            throw new IllegalArgumentException("a machine has at least 1 processor and 128 MiB");
+            throw new IllegalArgumentException("a VM has at least 1 processor and 128 MiB");
         }
         if (scratchBytes != 0 && (scratchBytes < SCRATCH_BYTES_MIN || scratchBytes > SCRATCH_BYTES_MAX)) {
             throw new IllegalArgumentException("a scratch disk has 64 MiB to 16 TiB");

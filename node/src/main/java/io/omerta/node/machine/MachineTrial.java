@@ -46,12 +46,11 @@ public final class MachineTrial {
     static String emulated() {
         String slow = "emulated in software, ten times slower than they could be: ";
         if (Accelerator.present() != Accelerator.TCG) {
-            return slow + "this computer's " + Accelerator.present()
-                    + " boots none, which is usual within a virtual machine";
+            return slow + "this computer's " + Accelerator.present() + " boots none, which is usual inside a VM";
         }
         return slow
                 + (Files.exists(KVM)
-                        ? "this user may not open /dev/kvm; \"sudo usermod -aG kvm $USER\" and a new login let him"
+                        ? "this user may not open /dev/kvm; \"sudo usermod -aG kvm $USER\" and a new login allow it"
                         : "there is no /dev/kvm; virtualisation may be off in the firmware");
     }
 

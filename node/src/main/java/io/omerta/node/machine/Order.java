@@ -17,11 +17,11 @@ public record Order(PeerId consumer, MachineSize size, Image image, String sshKe
 
     public Order {
         if (!sshKey.matches(KEY)) {
-            throw new IllegalArgumentException("an SSH key for a machine is the Base64 part of an Ed25519 key");
+            throw new IllegalArgumentException("an SSH key for a VM is the Base64 part of an Ed25519 key");
         }
         if (number < ALONE || number >= Addresses.MACHINES_MAX) {
             throw new IllegalArgumentException(
-                    "a private network has at most " + Addresses.MACHINES_MAX + " machines, from number 0 on");
+                    "a private network has at most " + Addresses.MACHINES_MAX + " VMs, from number 0 on");
         }
     }
 

@@ -98,8 +98,8 @@ public record QemuCheck(
         int major = Integer.parseInt(version.group(1));
         int minor = Integer.parseInt(version.group(2));
         if (major < MAJOR_MIN || (major == MAJOR_MIN && minor < MINOR_MIN)) {
-            throw new IOException("QEMU " + major + "." + minor + " is too old: machines need " + MAJOR_MIN + "."
-                    + MINOR_MIN + ", which Debian has from 12 on and Ubuntu from 24.04 on");
+            throw new IOException("QEMU " + major + "." + minor + " is too old: VMs need " + MAJOR_MIN + "." + MINOR_MIN
+                    + ", which Debian has from 12 on and Ubuntu from 24.04 on");
         }
         return QemuProbe.run(program, major + "." + minor, "bwrap", architecture);
     }

@@ -53,7 +53,7 @@ record QemuImg(String program) {
                 return;
             }
             if (!complaint.get().contains(TOO_QUICK) || attempt == ATTEMPTS) {
-                throw new IOException("no scratch disk can be made: " + complaint.get());
+                throw new IOException("cannot create a scratch disk: " + complaint.get());
             }
         }
     }

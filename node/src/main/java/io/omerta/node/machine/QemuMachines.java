@@ -201,7 +201,7 @@ public final class QemuMachines implements Machines {
                     TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
-                    throw new IOException("interrupted while the machine was booting", e);
+                    throw new IOException("interrupted while the VM was booting", e);
                 }
             }
             return true;
@@ -351,7 +351,7 @@ public final class QemuMachines implements Machines {
     public String console(Hash session) throws IOException {
         Machine machine = machines.get(session);
         if (machine == null) {
-            throw new IOException("there is no such machine");
+            throw new IOException("there is no such VM");
         }
         return machine.console.text();
     }

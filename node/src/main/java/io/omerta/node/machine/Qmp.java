@@ -60,6 +60,6 @@ final class Qmp {
                 throw new IOException(answer.at("/error/desc").asText());
             }
         }
-        throw new IOException("the machine has ended");
+        throw new IOException("the VM has ended");
     }
 }

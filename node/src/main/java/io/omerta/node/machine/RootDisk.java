@@ -35,7 +35,7 @@ public final class RootDisk {
      */
     public static void pack(Path folder, Path to) throws IOException {
         if (!Files.exists(folder.resolve("bin/sh")) && !Files.isSymbolicLink(folder.resolve("bin/sh"))) {
-            throw new IOException(folder + " is no root of a Linux system: it has no bin/sh");
+            throw new IOException(folder + " is not the root of a Linux system: it has no bin/sh");
         }
 
         // Of a link to the folder, the link alone would be packed.

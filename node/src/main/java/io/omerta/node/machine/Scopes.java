@@ -89,7 +89,7 @@ public final class Scopes {
         }
         return new Scopes(
                 launcher,
-                "a scope of systemd limits each machine's " + holding
+                "a scope of systemd limits each VM's " + holding
                         + (missing.isEmpty()
                                 ? ""
                                 : ", but not its " + missing
@@ -105,7 +105,7 @@ public final class Scopes {
     }
 
     private static Scopes none(String why) {
-        return new Scopes(List.of(), "only QEMU holds a machine to its size, not the kernel: " + why);
+        return new Scopes(List.of(), "only QEMU holds a VM to its size, not the kernel: " + why);
     }
 
     /** Which limits hold, or why none does and what would help. */
@@ -124,7 +124,7 @@ public final class Scopes {
     private static List<String> command(List<String> launcher, String unit, MachineSize size, List<String> inside) {
         List<String> command = new ArrayList<>(launcher);
         command.addAll(List.of("--scope", "--quiet", "--collect", "--no-ask-password"));
-        command.addAll(List.of("--unit=" + unit, "--description=A machine of Omerta"));
+        command.addAll(List.of("--unit=" + unit, "--description=A VM of Omerta"));
         command.add("--property=MemoryMax=" + (size.spentBytes() + size.memoryBytes() / TABLES_PART + SPARE_BYTES));
         command.add("--property=MemorySwapMax=0"); // its memory is its disk, and is to be on no other
         command.add("--property=CPUQuota=" + 100 * size.cpus() + "%");

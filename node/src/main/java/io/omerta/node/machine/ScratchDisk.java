@@ -63,7 +63,7 @@ record ScratchDisk(Path file, Path key) {
             disk.write(blank.header);
             disk.setLength(blank.header.length + bytes / SECTOR_BYTES * SECTOR_BYTES);
         } catch (IOException e) {
-            throw new IOException("no scratch disk can be made: " + e.getMessage(), e);
+            throw new IOException("cannot create a scratch disk: " + e.getMessage(), e);
         }
         return new ScratchDisk(file, keep(name, blank.secret));
     }

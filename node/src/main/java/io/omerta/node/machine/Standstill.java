@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * it writes: that is told, and the write is tried again. For use by several threads.
  */
 final class Standstill {
-    static final String DISK_FULL = "the provider's disk is full: the machine stands still until there is room";
+    static final String DISK_FULL = "the provider's disk is full: the VM is paused until there is room";
 
     private static final long LOOK_SECONDS = 2;
 
@@ -47,7 +47,7 @@ final class Standstill {
                         Thread.currentThread().interrupt();
                     }
                 },
-                "disk of a machine");
+                "disk of a VM");
         thread.setDaemon(true);
         thread.start();
     }

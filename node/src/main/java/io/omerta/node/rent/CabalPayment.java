@@ -25,11 +25,11 @@ public final class CabalPayment implements Payment {
 
     private static final Map<String, String> REASONS = Map.of(
             "PROVIDER_VOLUNTARY", "the provider has ended the session",
-            "VM_DIED", "the machine has ended by itself, or its provider's node has stopped",
+            "VM_DIED", "the VM has ended by itself, or its provider's node has stopped",
             "TIMEOUT", "the time was over",
-            "CONSUMER_MISUSE", "the machine was misused",
-            "ALLOCATION_FAILED", "the provider did not make the machine in time",
-            "CONNECTIVITY_FAILED", "the witnesses could not see that the machine is reached");
+            "CONSUMER_MISUSE", "the VM was misused",
+            "ALLOCATION_FAILED", "the provider did not create the VM in time",
+            "CONNECTIVITY_FAILED", "the witnesses could not see that the VM is reached");
 
     private final LivePeer peer;
 
@@ -76,7 +76,7 @@ public final class CabalPayment implements Payment {
         Configuration lock = machine(LOCK, session);
         if (lock != null && lock.state().terminal()) {
             String why = lock.variable("reject_reason") instanceof Text text ? text.text() : "";
-            return new Standing(Stage.OVER, why.isEmpty() ? "nothing came of the lock" : why, 0);
+            return new Standing(Stage.OVER, why.isEmpty() ? "the lock failed" : why, 0);
         }
         return new Standing(Stage.LOCKING, "", 0);
     }

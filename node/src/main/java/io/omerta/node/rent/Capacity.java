@@ -71,7 +71,7 @@ record Capacity(int cpus, long memoryBytes, LongSupplier diskBytes) {
     String refusal(Order order, List<Order> promised, ImageStore images) {
         long memory = memoryLeft(promised);
         if (order.size().spentBytes() > memory) {
-            return "it has " + (memory >> 20) + " MiB of memory left for machines, and this one needs "
+            return "it has " + (memory >> 20) + " MiB of memory left for VMs, and this one needs "
                     + (order.size().spentBytes() >> 20);
         }
         long disk = Math.max(
@@ -82,7 +82,7 @@ record Capacity(int cpus, long memoryBytes, LongSupplier diskBytes) {
                                 .sum());
         long needed = diskBytes(order, images);
         return needed > disk
-                ? "it has " + (disk >> 20) + " MiB of disk left, and this machine with its image needs "
+                ? "it has " + (disk >> 20) + " MiB of disk left, and this VM with its image needs "
                         + (((needed - 1) >> 20) + 1)
                 : "";
     }

@@ -121,7 +121,7 @@ public final class Landlord implements AutoCloseable {
     }
 
     private OfferTerms termsFor(PeerId consumer) {
-        return consumer.equals(owner) ? terms.get().forOwner() : terms.get();
+        return Objects.equals(consumer, owner) ? terms.get().forOwner() : terms.get();
     }
 
     /** Older programs read only the price of the largest VM, know no free leases, and take every offer for amd64. */
@@ -208,7 +208,7 @@ public final class Landlord implements AutoCloseable {
             return rentals == null ? "it is starting" : offered.excludes(from);
         }
         if (promises.get(session) != null || rentals.isRenewal(session)) {
-            return "there is a machine for this session already";
+            return "there is a VM for this session already";
         }
         if (order.image().architecture() != check.architecture()) {
             return "it runs " + check.architecture().word() + ", and the image is for "
@@ -230,7 +230,7 @@ public final class Landlord implements AutoCloseable {
             return "its price is " + Amount.text(asked) + " credits an hour";
         }
         if (promises.taken() >= offered.count()) {
-            return "all of its machines are taken";
+            return "all of its VMs are taken";
         }
         return capacity.makeRoom(order, promises.promised(), images);
     }
@@ -255,7 +255,7 @@ public final class Landlord implements AutoCloseable {
         }
         long seconds = question.number("seconds");
         if (seconds <= 0 && promise.isOpen()) {
-            fail(promise, "its consumer has given the reservation back");
+            fail(promise, "its consumer has cancelled the reservation");
         } else if (promise.isOpen() && promise.ready && !promise.leased) {
             promise.leased = true;
             leases.begin(machine, promise.seconds, nowMillis.getAsLong());
@@ -331,7 +331,7 @@ public final class Landlord implements AutoCloseable {
         promises.forgetOld();
         Promise promise = promises.get(question.hash("session"));
         if (promise != null && promise.order.consumer().equals(from) && promise.isOpen()) {
-            fail(promise, "its consumer has given the reservation back");
+            fail(promise, "its consumer has cancelled the reservation");
         }
         return Note.about("cancelled");
     }
@@ -373,7 +373,7 @@ public final class Landlord implements AutoCloseable {
     public synchronized String refusesLock(PeerId from, Hash session, long amountMicros, long microsPerHour) {
         Promise promise = promises.promise(session, from);
         if (promise == null || promise.microsPerHour == 0) {
-            return "no machine is reserved for it";
+            return "no VM is reserved for it";
         }
         if (microsPerHour < promise.microsPerHour) {
             return "the price is " + Amount.text(promise.microsPerHour) + " credits an hour, not "

@@ -53,9 +53,9 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
             "TIME_IS_OVER", "the time was over",
             "UNPAID", "the provider has got no receipts for longer than a VM may pause",
             "MONEY_IS_OVER", "all that was set aside is spent",
-            "UNSERVED", "the machine could not be reached, or its provider counts more time than it was seen",
-            "NO_MACHINE", "the provider did not make the machine in time",
-            "MACHINE_DIED", "the machine has ended by itself, or its provider's node has stopped",
+            "UNSERVED", "the VM could not be reached, or its provider counts more time than it was seen",
+            "NO_MACHINE", "the provider did not create the VM in time",
+            "MACHINE_DIED", "the VM has ended by itself, or its provider's node has stopped",
             "PROVIDER_LEAVES", "the provider has ended the session");
 
     private static final String TOO_LATE =
@@ -91,7 +91,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     @Override
     public Optional<String> conflict(PeerId provider) {
         return peer.book().knowsVersion1Alone(provider)
-                ? Optional.of("the provider's program knows only sessions of version 1; it has to be upgraded")
+                ? Optional.of("the provider's program knows only sessions of protocol v1; it has to be upgraded")
                 : peer.book().conflict(provider);
     }
 
@@ -217,7 +217,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
         if (lock != null && lock.state().terminal()) {
             String why = lock.variable("reason") instanceof Text text ? text.text() : "";
             return new Standing(
-                    Stage.OVER, why.isEmpty() ? "nothing came of the lock" : explained(why), 0, why.equals(NO_MONEY));
+                    Stage.OVER, why.isEmpty() ? "the lock failed" : explained(why), 0, why.equals(NO_MONEY));
         }
         return refused.contains(session)
                 ? new Standing(Stage.OVER, "the node has too much to do to take a command; try again in a moment", 0)
@@ -226,7 +226,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     private static String explained(String reason) {
         return reason.equals(NO_MONEY)
-                ? reason + ". A machine sets the price of all its time aside, and what it does not use is free an hour"
+                ? reason + ". A rental locks the price of all its time, and what it does not use is free an hour"
                         + " after its end: ask for less time, or see what is free, with \"omerta node wallet\""
                 : WalletText.failure(reason);
     }

@@ -204,11 +204,10 @@ public record Offer(
     /** Why nobody can serve a wish now, in one line. */
     static RentException noneSuits(List<Offer> offers, Wish wish) {
         if (offers.isEmpty()) {
-            return new RentException(
-                    "nobody who can be reached offers machines; \"omerta node peers\" shows who can be");
+            return new RentException("no reachable peer offers VMs; \"omerta node peers\" lists the peers");
         }
         if (offers.stream().anyMatch(offer -> offer.suits(wish))) {
-            return new RentException("all machines of up to "
+            return new RentException("all VMs of up to "
                     + Amount.text(bound(wish, offers).microsPerHourMax())
                     + " credits an hour are taken; try again later, or allow dearer ones with --price-max");
         }
@@ -219,8 +218,8 @@ public record Offer(
                 .toList();
         return new RentException(
                 offers.stream().anyMatch(offer -> offer.wouldSuit(wish))
-                        ? "all machines that suit are taken; try again later"
-                        : "none of " + offers.size() + " offers suits: one " + String.join(", one ", lacking)
+                        ? "all matching VMs are taken; try again later"
+                        : "none of " + offers.size() + " offers matches: one " + String.join(", one ", lacking)
                                 + "; \"omerta machine offers\" shows all");
     }
 }

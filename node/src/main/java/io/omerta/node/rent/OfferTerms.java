@@ -91,8 +91,8 @@ public record OfferTerms(
             String disk = size.scratchBytes() == 0
                     ? ", and no scratch disk"
                     : ", and a scratch disk of " + (size.scratchBytes() >> 20) + " MiB";
-            return "its machines have at most " + largest.cpus() + " processors and " + (size.memoryBytes() >> 20)
-                    + " MiB" + (order.size().scratchBytes() == 0 ? "" : disk);
+            return "its VMs have at most " + largest.cpus() + " processors and " + (size.memoryBytes() >> 20) + " MiB"
+                    + (order.size().scratchBytes() == 0 ? "" : disk);
         }
         return parts.isEmpty() || order.image().parts().stream().allMatch(part -> parts.contains(part.hash()))
                 ? ""

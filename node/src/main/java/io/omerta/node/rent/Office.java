@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -176,7 +177,7 @@ public final class Office implements ComputePort, AutoCloseable {
     }
 
     private CompletableFuture<byte[]> ask(PeerId peer, byte[] question, Duration patience) {
-        if (peer.equals(self)) {
+        if (Objects.equals(peer, self)) {
             return CompletableFuture.supplyAsync(() -> answered(peer, question), answering);
         }
         UdpMesh open = mesh;
@@ -209,7 +210,7 @@ public final class Office implements ComputePort, AutoCloseable {
 
     private String refusesLock(PeerId from, Hash session, long amountMicros, long microsPerHour) {
         if (rentals == null) {
-            return "this node rents out no machines";
+            return "this node rents out no VMs";
         }
         if (microsPerHour == 0) {
             return "it pays nothing";
@@ -227,7 +228,7 @@ public final class Office implements ComputePort, AutoCloseable {
         if (setup.offered().get().microsPerHour() == 0) {
             return "a price of 0 needs machines.kind qemu";
         }
-        return processes.hasRoom(session) ? "" : "all machines are taken";
+        return processes.hasRoom(session) ? "" : "all VMs are taken";
     }
 
     private String refusesAmount(Hash session, long amountMicros) {
@@ -330,7 +331,7 @@ public final class Office implements ComputePort, AutoCloseable {
                 qemu.stockDisk(diskDraft());
             }
         } catch (RuntimeException e) {
-            setup.log().accept("rented machines cannot be looked after: " + e.getMessage());
+            setup.log().accept("rented VMs cannot be checked: " + e.getMessage());
         }
     }
 
@@ -356,7 +357,7 @@ public final class Office implements ComputePort, AutoCloseable {
                 return Note.refusal("it is starting").encode();
             }
             Note answer = landlord == null ? null : landlord.answer(from, question);
-            return (answer == null ? Note.refusal("it rents out no machines") : answer).encode();
+            return (answer == null ? Note.refusal("it rents out no VMs") : answer).encode();
         } catch (IOException | RuntimeException e) {
             return Note.refusal(String.valueOf(e.getMessage())).encode();
         }

@@ -82,9 +82,9 @@ final class PortConnections {
 
     private static String notTaken(Rented rented, int port, Reason reason) {
         return reason == Reason.REFUSED
-                ? "nothing listens at port " + port + " of the machine " + rented.id()
+                ? "nothing listens at port " + port + " of the VM " + rented.id()
                         + ", or only at its localhost instead of 0.0.0.0"
-                : "port " + port + " of the machine " + rented.id() + " cannot be reached ("
+                : "port " + port + " of the VM " + rented.id() + " cannot be reached ("
                         + reason.name().toLowerCase(Locale.ROOT).replace('_', ' ')
                         + "); \"omerta machine list\" shows whether it runs";
     }

@@ -72,7 +72,7 @@ public final class PortPipe {
                             + ",\"confirmed\":true,\"watched\":" + watched + "}");
             if (!answer.startsWith(DONE)) {
                 return answer.isEmpty()
-                        ? "the machine or the node has ended"
+                        ? "the VM or the node has ended"
                         : answer.replaceAll("^\\{\"error\":\"|\"}$", "").replace("\\\"", "\"");
             }
             int at = answer.indexOf(CONNECTION); // a node of an earlier version names none

@@ -111,7 +111,7 @@ public record Rented(
                     json.path("since_millis").asLong(),
                     json.path("user_data").asText());
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + ": this is not what a rented machine looks like: " + e.getMessage(), e);
+            throw new IOException(file + ": not a valid rental file: " + e.getMessage(), e);
         }
     }
 }

@@ -159,7 +159,7 @@ public final class RentingSteps {
                 }
             }
         }
-        throw new RentException("no machine is to be had; " + last);
+        throw new RentException("no VM is available; " + last);
     }
 
     /** Reserves a machine; gives why that came to nothing, or an empty text. */
@@ -266,7 +266,7 @@ public final class RentingSteps {
                     .made()
                     .filter(made -> made.contradicts(image.digest(rented.size())))
                     .isPresent()) {
-                throw new RentException("the provider has made another machine than was ordered; it is given back");
+                throw new RentException("the provider created a different VM than was ordered; it is released");
             }
             awaitSsh(tenancy, image);
             up = true;
@@ -307,10 +307,9 @@ public final class RentingSteps {
         while (!tenancy.awaitSsh(TELL_NANOS)) {
             await(tenancy.rented, Payment.Stage.RUNNING); // says so if it has ended meanwhile
             if (System.nanoTime() - until > 0) {
-                throw new RentException(
-                        "the machine runs, but its SSH server does not answer" + console(tenancy.rented));
+                throw new RentException("the VM runs, but its SSH server does not answer" + console(tenancy.rented));
             }
-            say.line("the machine runs; still waiting for its SSH server");
+            say.line("the VM runs; still waiting for its SSH server");
         }
     }
 
@@ -325,7 +324,7 @@ public final class RentingSteps {
             if (standing.stage().compareTo(Payment.Stage.RUNNING) > 0) {
                 String trouble = trouble(rented); // has the end of the console, which says more than the session does
                 throw new RentException(
-                        "nothing came of it: "
+                        "the rental failed: "
                                 + (trouble.isEmpty()
                                         ? standing.problem() + cause(standing.problem(), ports.payment())
                                         : trouble),
@@ -335,18 +334,18 @@ public final class RentingSteps {
                 return;
             }
             if (System.nanoTime() - until > 0) {
-                throw new RentException("nothing came of it for ten minutes");
+                throw new RentException("the rental did not start within ten minutes");
             }
             if (System.nanoTime() - askedAt > TELL_NANOS) {
                 askedAt = System.nanoTime();
                 String trouble = trouble(rented);
                 if (!trouble.isEmpty()) {
-                    throw new RentException("the machine did not come up: " + trouble + "\nwhat was locked comes back");
+                    throw new RentException("the VM did not come up: " + trouble + "\nwhat was locked comes back");
                 }
                 say.line(
                         wanted == Payment.Stage.LOCKED
                                 ? "still waiting for the lock; see \"omerta node wallet\""
-                                : "still waiting for the machine");
+                                : "still waiting for the VM");
             }
             pause(POLL_NANOS);
         }

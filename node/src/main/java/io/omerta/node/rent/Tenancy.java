@@ -102,8 +102,7 @@ final class Tenancy {
     private <T> T onLoop(Callable<T> action) {
         var done = tunnels.loop().submit(action).awaitUninterruptibly();
         if (!done.isSuccess()) {
-            throw new RentException(
-                    "the machine's network fails: " + done.cause().getMessage(), done.cause());
+            throw new RentException("the VM's network fails: " + done.cause().getMessage(), done.cause());
         }
         return done.getNow();
     }
@@ -173,8 +172,8 @@ final class Tenancy {
             forward = forwards.stream()
                     .filter(each -> each.port() == localPort)
                     .findFirst()
-                    .orElseThrow(() -> new RentException("port " + localPort + " does not lead to the machine "
-                            + rented.id() + "; \"omerta machine list\" shows those that do"));
+                    .orElseThrow(() -> new RentException("port " + localPort + " does not lead to the VM " + rented.id()
+                            + "; \"omerta machine list\" shows those that do"));
             forwards.remove(forward);
         }
         boolean unused = onLoop(() -> {

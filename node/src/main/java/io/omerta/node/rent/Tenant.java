@@ -180,7 +180,7 @@ public final class Tenant implements AutoCloseable {
         synchronized (holders) {
             Tenancy tenancy = tenancies.get(rented.session());
             if (tenancy == null || tenancy.unwanted) {
-                throw new RentException("the machine " + rented.id() + " has ended, or was given back");
+                throw new RentException("the VM " + rented.id() + " has ended, or was released");
             }
             holders.forget(rented.session());
         }
@@ -327,8 +327,8 @@ public final class Tenant implements AutoCloseable {
         if (meant.size() != 1) {
             throw new RentException(
                     meant.isEmpty()
-                            ? "no machine has an id that begins with \"" + id + "\"; \"omerta machine list\" shows all"
-                            : "\"" + id + "\" is the beginning of " + meant.size() + " machines' ids");
+                            ? "no VM has an id that begins with \"" + id + "\"; \"omerta machine list\" shows all"
+                            : "\"" + id + "\" is the beginning of " + meant.size() + " VMs' ids");
         }
         return meant.get(0);
     }
@@ -338,7 +338,7 @@ public final class Tenant implements AutoCloseable {
         Rented rented = find(id);
         Tenancy tenancy = tenancies.get(rented.session());
         if (tenancy == null) {
-            throw new RentException("the machine " + rented.id() + " is over");
+            throw new RentException("the VM " + rented.id() + " is over");
         }
         return tenancy;
     }

@@ -37,7 +37,7 @@ final class WishReader {
         request.path("allow").forEach(place -> allow.add(place.asText()));
         long seconds = request.path("seconds").asLong();
         if (seconds < 1) {
-            throw new RentException("a machine is rented for at least a second");
+            throw new RentException("a VM is rented for at least a second");
         }
         if (seconds > SECONDS_MAX) {
             throw new RentException("a VM is rented for at most 366 days; \"omerta machine extend\" adds time later");
@@ -101,7 +101,7 @@ final class WishReader {
         if (text.isEmpty() || meant.size() != 1) {
             throw new RentException(
                     (meant.isEmpty() ? "nobody" : meant.size() + " providers") + " with an id that begins with \""
-                            + text + "\" can be reached and offers machines; \"omerta machine offers\" shows who does");
+                            + text + "\" can be reached and offers VMs; \"omerta machine offers\" shows who does");
         }
         return meant.get(0);
     }

@@ -61,7 +61,7 @@ public final class AgreedTerms {
                 || terms.grantsMicros().isEmpty()
                 || !own.accountsMicros().equals(theirs.accountsMicros())) {
             throw new NodeRefusedException(
-                    "this invite carries over other money than the terms of the node have granted in version 1");
+                    "this invite carries over other money than the terms of the node have granted in protocol v1");
         }
         if (theirs.carried().fromSeconds() < own.carried().fromSeconds()) {
             throw new NodeRefusedException("the node has a later list of balances, for "

@@ -117,6 +117,6 @@ final class Beginning {
                 + own.height() + " of " + Instant.ofEpochMilli(own.head().timeMillis())
                 + " and differs from block " + other.header().height()
                 + " on. Nothing was signed. Keep the copy that the others know, and remove this one; if that copy is lost,"
-                + " \"omerta node restore\" makes it anew from the keys in this folder";
+                + " \"omerta node restore\" recreates it from the keys in this folder";
     }
 }

@@ -33,7 +33,8 @@ final class FirstBalances {
         NetworkTerms terms = node.folder().networkTerms();
         NetworkTerms.Metered metered = terms.metered();
         if (metered == null || terms.grantsMicros().isEmpty()) {
-            throw new NodeRefusedException("this network had no money of version 1, so there is nothing to carry over");
+            throw new NodeRefusedException(
+                    "this network had no money of protocol v1, so there is nothing to carry over");
         }
         if (hours < 0 || hours > HOURS_MAX) {
             throw new NodeRefusedException("--hours is 0 to " + HOURS_MAX + ", but was " + hours);
@@ -46,7 +47,7 @@ final class FirstBalances {
                             + ", so what they have paid may be missing; try again when they are connected, or add --without-absent");
         }
         if (!seen.open().isEmpty() && !withoutOpen) {
-            throw new NodeRefusedException("sessions of version 1 are not settled yet ("
+            throw new NodeRefusedException("sessions of protocol v1 are not settled yet ("
                     + seen.open().stream()
                             .limit(NAMED_MAX)
                             .map(escrow -> Amount.text(escrow.micros()) + " credits of "

@@ -136,7 +136,7 @@ public final class NodeExamination {
         } catch (SocketException e) {
             throw new NodeRefusedException(
                     "cannot listen on UDP " + AddressText.of(where) + ": " + e.getMessage()
-                            + "; another program uses the port, or the address is not this machine's",
+                            + "; another program uses the port, or the address is not this computer's",
                     e);
         }
     }

@@ -60,7 +60,7 @@ final class NodeMoney {
     private <T> T look(java.util.function.Function<MoneyNode, T> question) {
         return node.look(peer -> peer.money().map(question))
                 .orElseThrow(
-                        () -> new NodeRefusedException("this network's sessions are of version 1, without a wallet"));
+                        () -> new NodeRefusedException("this network's sessions are of protocol v1, without a wallet"));
     }
 
     ObjectNode wallet() {
@@ -97,7 +97,7 @@ final class NodeMoney {
                 && AgreedTerms.carried(node.folder()).equals(CarriedBalances.NONE)) {
             answer.put(
                     "version_1",
-                    "what was earned and spent in version 1 is not in here; \"omerta node money --carry-over\" adds it");
+                    "what was earned and spent in protocol v1 is not in here; \"omerta node money --carry-over\" adds it");
         }
         Map<Hash, Long> running = running();
         ArrayNode payments = answer.putArray("payments");
@@ -178,7 +178,8 @@ final class NodeMoney {
         terms();
         long micros = amount(text);
         if (look(money -> money.belief().isExcluded(peer))) {
-            throw new NodeRefusedException(node.names().text(peer) + " was proved a liar, and is trusted for nothing");
+            throw new NodeRefusedException(
+                    node.names().text(peer) + " has provably equivocated, and cannot be trusted");
         }
         requireActing();
         if (!node.peer().trust(peer, micros)) {
@@ -239,7 +240,7 @@ final class NodeMoney {
         if (node.peer().book().knowsVersion1Alone(peer)) {
             throw new NodeRefusedException(
                     node.names().text(peer)
-                            + " says nothing of money: it runs an earlier program and has to be upgraded, or does not act yet after a start or a restore");
+                            + " sends no payment gossip: it runs an earlier program and has to be upgraded, or is not ready yet after a start or a restore");
         }
         node.community().terms().refresh(List.of(peer));
         node.peer()
@@ -300,7 +301,7 @@ final class NodeMoney {
             String why = lock.map(machine -> machine.variable("reason"))
                     .filter(Text.class::isInstance)
                     .map(reason -> ((Text) reason).text())
-                    .orElse("nothing came of it");
+                    .orElse("the lock failed");
             return answer.put("state", "failed").put("why", WalletText.failure(why));
         }
         if (state.equals("GIVEN") && lock.orElseThrow().variable("lock_hash") instanceof Hash signed) {

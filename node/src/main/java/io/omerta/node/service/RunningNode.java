@@ -116,8 +116,8 @@ public final class RunningNode implements AutoCloseable {
                 }
             });
             book.onEarlierVersion(peer -> log.warn(
-                    "a peer says nothing of money, and neither rents from the other until it does: its program knows only"
-                            + " sessions of version 1 and has to be upgraded, or it does not act yet after a start or a restore",
+                    "a peer sends no payment gossip, and neither rents from the other until it does: its program knows only"
+                            + " sessions of protocol v1 and has to be upgraded, or it is not ready yet after a start or a restore",
                     "peer",
                     names.text(peer)));
             LivePeer.Ports ports = new LivePeer.Ports(
@@ -403,7 +403,7 @@ public final class RunningNode implements AutoCloseable {
                 throw why.get();
             }
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the node has ended by a fault of its own", e.getCause());
+            throw new IllegalStateException("the node has stopped after an internal error", e.getCause());
         }
     }
 

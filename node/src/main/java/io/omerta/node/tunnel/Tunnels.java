@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -58,7 +59,7 @@ public final class Tunnels implements AutoCloseable {
             this.flight = flights.computeIfAbsent(peer, unknown -> new Flight());
             this.tunnel = new Tunnel(key.session(), key.provider(), life, flight, worker, message -> {
                 traffic.sentBytes.add(message.length);
-                if (peer.equals(self)) {
+                if (Objects.equals(peer, self)) {
                     receive(peer, message, SLEEP_NANOS_MIN, session -> lines.get(new End(session, !key.provider())));
                 } else {
                     carrier.accept(peer, message);

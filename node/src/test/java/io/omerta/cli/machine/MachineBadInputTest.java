@@ -201,7 +201,7 @@ class MachineBadInputTest {
         try {
             assertRefused(
                     "machine request --image junk",
-                    "nobody who can be reached offers machines; \"omerta node peers\" shows who can be");
+                    "no reachable peer offers VMs; \"omerta node peers\" lists the peers");
         } finally {
             offer(OFFER);
         }
@@ -211,16 +211,17 @@ class MachineBadInputTest {
     void aPriceAboveTheLimit() {
         assertRefused(
                 "machine request --image junk --price-max 1.5",
-                "none of 1 offers suits: one costs 2 credits an hour; .*");
+                "none of 1 offers matches: one costs 2 credits an hour; .*");
     }
 
     @Test
     void aMachineThatIsTooLarge() {
         assertRefused(
-                "machine request --image junk --memory 1GiB", "none of 1 offers suits: one has 512 MiB of memory; .*");
+                "machine request --image junk --memory 1GiB",
+                "none of 1 offers matches: one has 512 MiB of memory; .*");
         assertRefused(
                 "machine request --image junk --disk 1GiB",
-                "none of 1 offers suits: one has 64 MiB of disk where 1024 MiB are needed; .*");
+                "none of 1 offers matches: one has 64 MiB of disk where 1024 MiB are needed; .*");
     }
 
     @Test
@@ -259,7 +260,7 @@ class MachineBadInputTest {
         output(consumer, "machine image add large --kernel " + zeros(100 << 20) + " --initramfs " + zeros(1));
         assertRefused(
                 "machine request --image large",
-                "no machine is to be had; .*: it has 9. MiB of disk left, and this machine with its image needs 101");
+                "no VM is available; .*: it has 9. MiB of disk left, and this VM with its image needs 101");
     }
 
     @Test
@@ -269,7 +270,7 @@ class MachineBadInputTest {
         try {
             assertRefused(
                     "machine request --image new",
-                    "no machine is to be had; .*: it has 0 MiB of disk left, and this machine with its image needs 1");
+                    "no VM is available; .*: it has 0 MiB of disk left, and this VM with its image needs 1");
             assertEquals(3, run(provider, "machine image add own --kernel " + zeros(1 << 20)));
             assertTrue(
                     transcript.err().matches("error: .* has 1 MiB, and the disk of .* has 0 to spare\n"),
@@ -312,7 +313,7 @@ class MachineBadInputTest {
     void aCloudImageThatIsNoneOrLeadsToOtherFiles() throws IOException {
         assertRefused(
                 "machine image add cloud --cloud " + zeros(512),
-                ".*the cloud image is no qcow2 file; \"qemu-img convert .*");
+                ".*the cloud image is not a qcow2 file; \"qemu-img convert .*");
         Path file = folder.resolve("leading.qcow2");
         for (String option :
                 List.of("backing_fmt=raw,backing_file=" + zeros(512), "data_file=" + folder.resolve("data"))) {
@@ -347,7 +348,7 @@ class MachineBadInputTest {
             List<String> notice = StopNotice.lines(new NodeFolder(provider));
             Files.delete(unreadable);
             assertEquals(1, notice.size(), notice::toString);
-            assertTrue(notice.get(0).startsWith("ends machine " + session.substring(0, 12) + " of "), notice::toString);
+            assertTrue(notice.get(0).startsWith("ends VM " + session.substring(0, 12) + " of "), notice::toString);
             assertEquals(3, exit.get());
             assertTrue(
                     request.err()
@@ -356,7 +357,7 @@ class MachineBadInputTest {
             await(() ->
                     output(provider, "node machines").contains("is not gone: " + busy + ": Device or resource busy"));
             assertTrue(output(provider, "node status").contains("is not gone"), transcript.out());
-            assertRefused("machine request --image junk", "all machines that suit are taken; try again later");
+            assertRefused("machine request --image junk", "all matching VMs are taken; try again later");
         } finally {
             assertTrue(Guests.succeeds("umount", busy));
         }
@@ -371,7 +372,7 @@ class MachineBadInputTest {
     @ParameterizedTest
     @CsvSource({
         "'', 'qemu-system-x86_64 is not there: .*apt-get install qemu-system-x86.*'",
-        "6.2.0, 'QEMU 6.2 is too old: machines need 7.2, .*'"
+        "6.2.0, 'QEMU 6.2 is too old: VMs need 7.2, .*'"
     })
     void qemuMissingOrTooOld(String version, String pattern, @TempDir Path programs) throws Exception {
         if (!version.isEmpty()) {

@@ -315,8 +315,7 @@ class MachineCommandsTest {
         Process pipe = new ProcessBuilder(words).redirectErrorStream(true).start();
 
         assertEquals(
-                "error: nothing listens at port 81 of the machine " + id
-                        + ", or only at its localhost instead of 0.0.0.0\n",
+                "error: nothing listens at port 81 of the VM " + id + ", or only at its localhost instead of 0.0.0.0\n",
                 new String(pipe.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         assertEquals(1, pipe.waitFor());
     }
@@ -360,9 +359,9 @@ class MachineCommandsTest {
 
     @Test
     void aStopNamesTheMachinesOfBothSides() {
-        assertTrue(StopNotice.lines(consumer).get(0).startsWith("leaves the rented machine " + id));
+        assertTrue(StopNotice.lines(consumer).get(0).startsWith("leaves the rented VM " + id));
         assertTrue(StopNotice.lines(devnet.folders().get(0))
                 .get(0)
-                .matches("ends machine " + id + " of .*: running, 192 MiB, for .*"));
+                .matches("ends VM " + id + " of .*: running, 192 MiB, for .*"));
     }
 }

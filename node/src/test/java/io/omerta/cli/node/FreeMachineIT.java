@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.node.machine.Guests;
-import io.omerta.node.machine.Image;
-import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.RentedMachines;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,17 +35,13 @@ class FreeMachineIT {
     @Test
     void aFriendUsesAFreeMachineOfWhichNothingStays() throws Exception {
         Guests.qemu();
-        Image image = Guests.image(Guests.store());
+
         try (LocalNetwork network = new LocalNetwork(folder)) {
             network.create("ann", "init");
             network.configure("ann", "{kind: qemu, count: 2, hours: 2, free_for: [bob]}");
             network.spawn("ann");
             network.join("bob", "ann");
-            ImageStore images = new ImageStore(network.folder("bob").images());
-            for (Image.Part part : image.parts()) {
-                images.add(part.role(), Guests.store().file(part));
-            }
-            images.name("small", image);
+            Guests.copyImage(network.folder("bob").images());
             bob("machine", "request", "--price-max", "0").refused("costs 1 credits an hour");
 
             network.run("ann", "name", network.key("bob") + "=bob").succeeded();
@@ -56,7 +50,7 @@ class FreeMachineIT {
                     .strip();
             network.run("ann", "pause").succeeded();
             assertTrue(network.run("ann", "machines").succeeded().contains("paused"));
-            bob("machine", "request").refused("nobody who can be reached offers");
+            bob("machine", "request").refused("no reachable peer offers");
             bob("machine", "extend", id, "--time", "1d").refused("does not extend");
             network.run("ann", "resume").succeeded();
             assertTrue(bob("machine", "extend", id, "--time", "1d").succeeded().contains("at 0 credits an hour"));

@@ -91,4 +91,14 @@ public final class Guests {
     public static ImageStore store() throws IOException {
         return new ImageStore(Path.of("target", "test-images").toAbsolutePath());
     }
+
+    /** Puts the small image into a node's folder of images. */
+    public static void copyImage(Path to) throws IOException {
+        Image image = image(store());
+        ImageStore images = new ImageStore(to);
+        for (Image.Part part : image.parts()) {
+            images.add(part.role(), store().file(part));
+        }
+        images.name(NAME, image);
+    }
 }

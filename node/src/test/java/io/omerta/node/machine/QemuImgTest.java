@@ -49,7 +49,7 @@ class QemuImgTest {
     void attemptsEnd() throws IOException {
         QemuImg program = failing(1000, TOO_QUICK);
         IOException failure = assertThrows(IOException.class, () -> create(program));
-        assertEquals("no scratch disk can be made: " + TOO_QUICK, failure.getMessage());
+        assertEquals("cannot create a scratch disk: " + TOO_QUICK, failure.getMessage());
         assertEquals(QemuImg.ATTEMPTS, calls().size());
     }
 
@@ -57,7 +57,7 @@ class QemuImgTest {
     void anotherFailureIsToldAtOnce() throws IOException {
         QemuImg program = failing(1, "No space left on device");
         IOException failure = assertThrows(IOException.class, () -> create(program));
-        assertEquals("no scratch disk can be made: No space left on device", failure.getMessage());
+        assertEquals("cannot create a scratch disk: No space left on device", failure.getMessage());
         assertEquals(1, calls().size());
     }
 }

@@ -52,7 +52,7 @@ class RootDiskTest {
     void aFolderWithoutAShellIsNoSystem() throws IOException {
         Path empty = Files.createDirectory(folder.resolve("empty"));
         IOException refused = assertThrows(IOException.class, () -> RootDisk.pack(empty, folder.resolve("disk")));
-        assertEquals(empty + " is no root of a Linux system: it has no bin/sh", refused.getMessage());
+        assertEquals(empty + " is not the root of a Linux system: it has no bin/sh", refused.getMessage());
         assertFalse(Files.exists(folder.resolve("disk")));
     }
 }

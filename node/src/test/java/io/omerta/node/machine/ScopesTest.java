@@ -35,12 +35,12 @@ class ScopesTest {
     @Test
     void onlyLimitsThatHoldAreNamed() throws IOException {
         assertEquals(
-                "a scope of systemd limits each machine's memory, processors and tasks",
+                "a scope of systemd limits each VM's memory, processors and tasks",
                 holding(folder, "memory.max:384827392", "cpu.max:100000 100000", "pids.max:97")
                         .description());
         assertTrue(holding(folder, "memory.max:384827392", "cpu.max:max 100000", "pids.max:97")
                 .description()
-                .startsWith("a scope of systemd limits each machine's memory and tasks, but not its processors: "));
+                .startsWith("a scope of systemd limits each VM's memory and tasks, but not its processors: "));
     }
 
     @Test

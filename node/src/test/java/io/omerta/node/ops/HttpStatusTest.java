@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HttpStatusTest {
     @Test
@@ -36,6 +38,27 @@ class HttpStatusTest {
             for (Socket socket : slow) {
                 socket.close();
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET /, localhost:9464, 200",
+        "HEAD /, [::1]:9464, 200",
+        "POST /, 127.0.0.1, 405",
+        "GET /other, 127.0.0.1, 404",
+        "GET /, site.test, 403",
+        "GET /healthz, site.test, 200"
+    })
+    void thePageIsReadOnlyAndNotServedToOtherSites(String request, String host, String code) throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (HttpStatus status = HttpStatus.open(new InetSocketAddress(loopback, 0), new PrometheusRegistry(), List::of)
+                        .withPage(() -> "page");
+                Socket client = new Socket(loopback, status.port())) {
+            client.getOutputStream()
+                    .write((request + " HTTP/1.1\r\nHost: " + host + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            assertEquals(
+                    "HTTP/1.1 " + code, new String(client.getInputStream().readNBytes(12), StandardCharsets.US_ASCII));
         }
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.availability.Availability;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.rent.Payment.Stage;
 import io.omerta.protocol.wire.Hash;
@@ -135,6 +136,14 @@ class FreeLeaseIT {
                                                     pair.rental.rented().session())
                                             .with("seconds", HOUR))
                             .refusal());
+        }
+    }
+
+    @Test
+    void aLeaseEndsWithTheProvidersHours() throws Exception {
+        try (RentingPair pair = new RentingPair(folder, 5 * HOUR, FREE.during(new Availability("", HOUR / 2)))) {
+            assertTrue(runsAfter(pair, 29));
+            assertFalse(runsAfter(pair, 2));
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.availability.Availability;
 import io.omerta.node.compute.ProcessMachines;
 import io.omerta.node.compute.Rentals;
 import io.omerta.node.machine.Image;
@@ -14,6 +15,9 @@ import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.Order;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.QemuMachines;
+import io.omerta.node.platform.Architecture;
+import io.omerta.node.rent.offer.Audience;
+import io.omerta.node.rent.offer.HourlyPrice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -133,10 +137,10 @@ class LandlordTest {
 
     @ParameterizedTest
     @CsvSource({
-        "3, 3600, 2000000, 'its machines have at most 2 processors and 256 MiB'",
+        "3, 3600, 2000000, 'its VMs have at most 2 processors and 256 MiB'",
         "1, 7201, 2000000, its sessions last at most 2 h",
         "1, 3600, 1999999, its price is 2 credits an hour",
-        "0, 3600, 2000000, a machine has at least 1 processor and 128 MiB"
+        "0, 3600, 2000000, a VM has at least 1 processor and 128 MiB"
     })
     void whatIsNotOfferedIsRefusedWithTheReason(long cpus, long seconds, long rate, String reason) throws IOException {
         assertEquals(reason, reserve(SESSION, cpus, seconds, rate).refusal());
@@ -146,7 +150,7 @@ class LandlordTest {
     void thereAreNoMoreMachinesThanOffered() throws IOException {
         assertEquals("", reserve(SESSION, 1, 3_600, 2_000_000).refusal());
         assertEquals(
-                "all of its machines are taken",
+                "all of its VMs are taken",
                 reserve(Hash.of(OTHER.toByteArray()), 1, 3_600, 2_000_000).refusal());
         terms.set(new OfferTerms(1, new MachineSize(1, MEMORY), 1, 1, List.of(OTHER), List.of()));
         assertEquals(
@@ -156,9 +160,9 @@ class LandlordTest {
 
     @Test
     void aLockIsOnlyForWhatWasPromised() throws IOException {
-        assertEquals("no machine is reserved for it", landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000));
+        assertEquals("no VM is reserved for it", landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000));
         reserve(SESSION, 1, 3_600, 2_000_000);
-        assertEquals("no machine is reserved for it", landlord.refusesLock(OTHER, SESSION, 2_000_000, 2_000_000));
+        assertEquals("no VM is reserved for it", landlord.refusesLock(OTHER, SESSION, 2_000_000, 2_000_000));
         assertTrue(landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 1_999_999).startsWith("the price is 2 credits"));
         assertEquals("it pays for less than ten minutes", landlord.refusesLock(CONSUMER, SESSION, 300_000, 2_000_000));
         assertEquals("nobody pays so much", landlord.refusesLock(CONSUMER, SESSION, Long.MAX_VALUE, Long.MAX_VALUE));
@@ -170,10 +174,10 @@ class LandlordTest {
         Capacity capacity = new Capacity(1, 4 * MEMORY, () -> disk);
         assertEquals("", capacity.refusal(order, List.of(), mine));
         assertEquals(
-                "it has 404 MiB of disk left, and this machine with its image needs 620",
+                "it has 404 MiB of disk left, and this VM with its image needs 620",
                 capacity.refusal(order, List.of(order), mine));
         assertEquals(
-                "it has 164 MiB of memory left for machines, and this one needs 430",
+                "it has 164 MiB of memory left for VMs, and this one needs 430",
                 capacity.refusal(order, List.of(order, order), mine));
         assertEquals(1, capacity.limit(new MachineSize(8, MEMORY)).cpus());
     }
@@ -303,5 +307,53 @@ class LandlordTest {
             Thread.sleep(5);
         }
         assertEquals("reserved", state(CONSUMER));
+    }
+
+    @Test
+    void theSizeSetsThePriceAndOlderProgramsReadThatOfTheLargestVm() throws IOException {
+        terms.set(new OfferTerms(
+                1,
+                new MachineSize(2, 2 * MEMORY),
+                2,
+                new HourlyPrice(100, 10, 5),
+                Audience.ALL,
+                List.of(),
+                true,
+                Availability.ALWAYS));
+        assertEquals(123, offer().microsPerHour());
+        assertEquals(
+                "its price is 0.000112 credits an hour",
+                reserve(SESSION, 1, 3_600, 111).refusal());
+        assertEquals("", reserve(SESSION, 1, 3_600, 123).refusal());
+        assertEquals(112, landlord.promisedPrice(SESSION, CONSUMER).orElseThrow());
+    }
+
+    @Test
+    void noSessionOutlastsTheProvidersHours() throws Exception {
+        terms.set(terms.get().during(new Availability("", 1_800)));
+        assertEquals(
+                "it closes in 30 min", reserve(SESSION, 1, 1_801, 2_000_000).refusal());
+        reserve(SESSION, 1, 1_800, 2_000_000);
+        while (state(CONSUMER).equals("fetching")) {
+            Thread.sleep(5);
+        }
+        assertTrue(landlord.awaits(SESSION, CONSUMER, 1_800_000));
+        assertFalse(landlord.awaits(SESSION, CONSUMER, 3_600_000));
+    }
+
+    @Test
+    void olderProgramsGetNeitherOfferNorVmOnArm64() throws IOException {
+        landlord.close();
+        landlord = new Landlord(
+                terms::get,
+                new QemuCheck("qemu", "7.2", true, true, Architecture.ARM64),
+                mine,
+                (peer, question, patience) -> new CompletableFuture<>(),
+                new Capacity(2, 4 * MEMORY, () -> disk));
+        landlord.open(rentals, session -> "", () -> new QemuMachines.Speed("", 0));
+        assertFalse(offer().isPossible());
+        assertEquals(
+                "it runs arm64, and the image is for amd64",
+                reserve(SESSION, 1, 3_600, 2_000_000).refusal());
     }
 }

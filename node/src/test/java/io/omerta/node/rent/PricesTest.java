@@ -124,7 +124,7 @@ class PricesTest {
         PeerId greedy = offers(2, 900 * Credits.MICROS, 1);
 
         assertEquals(
-                "all machines of up to 30 credits an hour are taken; try again later, or allow dearer ones with --price-max",
+                "all VMs of up to 30 credits an hour are taken; try again later, or allow dearer ones with --price-max",
                 refusal(ANY));
         assertEquals(List.of(), asked);
 

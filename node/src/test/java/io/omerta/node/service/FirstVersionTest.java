@@ -125,7 +125,7 @@ class FirstVersionTest {
             String refusal = String.valueOf(
                     assertThrows(NodeRefusedException.class, () -> FirstBalances.list(node, 0, true, false))
                             .getMessage());
-            assertTrue(refusal.startsWith("sessions of version 1 are not settled yet ("), refusal);
+            assertTrue(refusal.startsWith("sessions of protocol v1 are not settled yet ("), refusal);
             assertEquals(CarriedBalances.NONE, AgreedTerms.carried(folder));
 
             assertTrue(FirstBalances.list(node, 0, true, true)

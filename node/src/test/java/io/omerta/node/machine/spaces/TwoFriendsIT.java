@@ -1,0 +1,185 @@
+package io.omerta.node.machine.spaces;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.omerta.cli.Omerta;
+import io.omerta.cli.Project;
+import io.omerta.node.machine.Guests;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.node.shell.ShellWord;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the guides for operators and consumers as written, with Ann and Bob in network namespaces of their own. On a free lease it then
+ * checks that no packet leaves at the provider and nothing stays after {@code kill -9}. {@code -Domerta.launcher=FILE} names an
+ * installed program to run instead of these classes.
+ */
+class TwoFriendsIT {
+    private static final Pattern BLOCK = Pattern.compile("(?s)```console\n(.*?)```");
+    private static final Pattern COMMAND = Pattern.compile("(ann|bob|)\\$ (.*)");
+
+    @TempDir
+    Path folder;
+
+    private final List<ProcessHandle> nodes = new ArrayList<>();
+    private Spaces spaces;
+    private String invite = "";
+    private String id = "";
+
+    @BeforeEach
+    void install() throws IOException {
+        String obstacle = Spaces.obstacle();
+        assumeTrue(obstacle.isEmpty(), obstacle);
+        Guests.qemu();
+        String launcher = System.getProperty("omerta.launcher");
+        List<String> program = launcher != null
+                ? List.of(launcher)
+                : List.of(
+                        System.getProperty("java.home") + "/bin/java",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Omerta.class.getName());
+        assertTrue(Files.writeString(
+                        folder.resolve("omerta"),
+                        "#!/bin/sh\nexec "
+                                + program.stream().map(ShellWord::quoted).collect(Collectors.joining(" "))
+                                + " \"$@\"\n")
+                .toFile()
+                .setExecutable(true));
+        spaces = new Spaces();
+    }
+
+    @AfterEach
+    void end() throws Exception {
+        nodes.forEach(ProcessHandle::destroyForcibly);
+        if (spaces != null) {
+            spaces.close();
+        }
+    }
+
+    private static Optional<String> find(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .findFirst();
+    }
+
+    private String run(String friend, String line) throws Exception {
+        Process shell = spaces.start(
+                friend.equals("ann") ? 'p' : 'c',
+                List.of(
+                        "env",
+                        "PATH=" + folder + ":" + System.getenv("PATH"),
+                        "OMERTA_DATA=" + folder.resolve(friend),
+                        "timeout",
+                        "300",
+                        "sh",
+                        "-c",
+                        line.replace(" ID", " " + id).replace("INVITE", invite) + " 2>&1 </dev/null"));
+        String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        find("started: process (\\d+)", output)
+                .map(Long::valueOf)
+                .flatMap(ProcessHandle::of)
+                .ifPresent(nodes::add);
+        invite = find("invite: (\\S+)", output).orElse(invite);
+        id = find("machine ssh (\\w+)", output).orElse(id);
+        assertEquals(0, shell.waitFor(), line + "\n" + output);
+        return output;
+    }
+
+    /** Returns the number of commands. In the output shown, "..." stands for any text. */
+    private int follow(String page) throws Exception {
+        List<String> lines = BLOCK.matcher(
+                        Files.readString(Project.ROOT.resolve("node/docs").resolve(page)))
+                .results()
+                .flatMap(block -> block.group(1).lines())
+                .toList();
+        String output = "";
+        int commands = 0;
+        for (String line : lines) {
+            Matcher command = COMMAND.matcher(line);
+            if (command.matches()) {
+                output = run(command.group(1).isEmpty() ? "bob" : command.group(1), command.group(2));
+                commands++;
+                if (line.contains("--share")) { // the namespace has no package mirror to build it from
+                    Guests.copyImage(new NodeFolder(folder.resolve(command.group(1))).images());
+                }
+            } else {
+                String shown = Pattern.quote(line).replace("...", "\\E.*\\Q");
+                assertTrue(
+                        output.lines().anyMatch(printed -> printed.matches(shown)), line + "\nis not in:\n" + output);
+            }
+        }
+        return commands;
+    }
+
+    @Test
+    @Timeout(900)
+    void theGuidesWorkAsWrittenAndAFreeLeaseLeavesNothingAtItsProvider() throws Exception {
+        assertEquals(6, follow("first-network.md"));
+        assertEquals(3, follow("machines.md"));
+
+        run("bob", "omerta machine request");
+        assertNoPacketLeavesAtTheProvider();
+
+        List<ProcessHandle> vm = nodes.get(0).descendants().toList();
+        assertTrue(vm.stream()
+                .anyMatch(process -> process.info().command().orElse("").contains("qemu-system")));
+        nodes.get(0).destroyForcibly();
+        while (vm.stream().anyMatch(process -> process.info().command().isPresent())) {
+            Thread.sleep(50);
+        }
+        run("ann", "omerta node start --detach");
+        try (Stream<Path> left = Files.list(folder.resolve("ann/machines"))) {
+            assertEquals(List.of(), left.filter(Files::isDirectory).toList());
+        }
+    }
+
+    private void assertNoPacketLeavesAtTheProvider() throws Exception {
+        assertEquals(
+                "ready",
+                spaces.java('i', "web", folder.toString()).inputReader().readLine());
+        BufferedReader capture = spaces.start(
+                        'p', List.of("sh", "-c", "exec tcpdump -i any -nn -l 'not (udp port 9999 or arp)' 2>&1"))
+                .inputReader();
+        assertTrue(capture.lines().anyMatch(line -> line.startsWith("listening on")));
+
+        String said = run(
+                "bob",
+                "omerta machine exec ID -- 'for at in "
+                        + String.join(" ", Spaces.NEIGHBOUR, Spaces.PROVIDER, Spaces.CONSUMER)
+                        + "; do wget -O - http://$at/1; timeout 1 nslookup x.test $at >/dev/null 2>&1; ping -c 1 -W 1 $at; done; wget -q -O - http://"
+                        + Spaces.WEB + "/1 | wc -c'");
+        assertEquals(
+                3,
+                said.lines().filter(line -> line.contains("Connection refused")).count(),
+                said);
+        assertTrue(said.contains("1048576"), said);
+
+        spaces.start('p', List.of("bash", "-c", "echo >/dev/udp/" + Spaces.NEIGHBOUR + "/4242"))
+                .waitFor();
+        String first = capture.readLine();
+        assertTrue(first.contains(Spaces.NEIGHBOUR + ".4242"), "a packet left before the test's own: " + first);
+    }
+}
