@@ -128,8 +128,8 @@
                     <delete dir="${staged}"/>
                     <copy todir="${staged}">
                       <fileset dir="${project.build.directory}" includes="omerta.jar,lib/*.jar"/>
-                      <fileset dir="${root}" includes="LICENSE,README.md,omerta,scenarios/**,*/docs/**,node/deploy/**,node/launcher/**"
-                               excludes="scenarios/src/**,scenarios/target/**,scenarios/pom.xml"/>
+                      <fileset dir="${root}" includes="LICENSE,README.md,omerta,scenarios/**,*/docs/**,node/deploy/**,node/examples/**,node/python/**,node/launcher/**"
+                               excludes="scenarios/src/**,**/target/**,**/__pycache__/**,scenarios/pom.xml"/>
                     </copy>
                     <copy todir="${staged}/presets">
                       <fileset dir="${root}/scenarios/src/main/resources/io/omerta/scenarios/presets"/>
@@ -189,6 +189,10 @@
                     <data><type>link</type><linkName>/usr/bin/omerta</linkName><linkTarget>/usr/share/omerta/omerta</linkTarget><symlink>true</symlink></data>
                     <data>
                       <src>${project.basedir}/deploy/omerta.service</src><type>file</type>
+                      <mapper><type>perm</type><prefix>/lib/systemd/system</prefix><filemode>644</filemode></mapper>
+                    </data>
+                    <data>
+                      <src>${project.basedir}/deploy/omerta-provider.service</src><type>file</type>
                       <mapper><type>perm</type><prefix>/lib/systemd/system</prefix><filemode>644</filemode></mapper>
                     </data>
                     <data><src>${staged}/share/omerta.bash</src><type>file</type><dst>/usr/share/bash-completion/completions/omerta</dst></data>
