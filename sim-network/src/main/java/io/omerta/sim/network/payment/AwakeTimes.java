@@ -3,6 +3,7 @@ package io.omerta.sim.network.payment;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -24,6 +25,7 @@ final class AwakeTimes {
     record Stretch(long since, long until) {}
 
     private final List<List<Stretch>> stretches = new ArrayList<>();
+    private final BitSet alwaysOnline = new BitSet();
 
     /** @param endSeconds from then on everybody is awake */
     AwakeTimes(PaymentsSpec.Naps naps, int peers, long endSeconds, RandomStreams streams) {
@@ -38,6 +40,7 @@ final class AwakeTimes {
                                     isOn ? DAY : naps.awakeHours() * HOUR,
                                     peer == 0 ? 0 : stream.nextInt((int) DAY),
                                     endSeconds));
+            alwaysOnline.set(peer, of(peer).size() == 1);
         }
     }
 
@@ -69,6 +72,10 @@ final class AwakeTimes {
         return stretches.get(peer);
     }
 
+    boolean isAlwaysOnline(int peer) {
+        return alwaysOnline.get(peer);
+    }
+
     /** The first moment from a time on at which a peer is awake, and stays so for a while. */
     long up(int peer, long seconds, long lasting) {
         for (Stretch stretch : after(peer, seconds)) {
@@ -81,7 +88,7 @@ final class AwakeTimes {
     }
 
     boolean isAwake(int peer, long seconds) {
-        return up(peer, seconds, 0) == seconds;
+        return isAlwaysOnline(peer) || up(peer, seconds, 0) == seconds;
     }
 
     /** Whether two peers are awake at once, now or within some time. */

@@ -42,7 +42,7 @@ final class Disputes {
 
     /** A provider has relied on more than another peer counts. */
     String unpaid(Sale sale, Voice counted, long seconds) {
-        Books books = counted.peer().books(seconds);
+        Books books = society.ledgers().ofLock(counted.peer(), sale.lock(), seconds);
         String why = books.own().counts(sale.lock().id())
                 ? "counts " + credits(counted.micros())
                 : books.isQuiet(sale.lock().id())

@@ -1,15 +1,16 @@
 package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.Settled;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.CurvePanel;
+import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** What honest peers wanted to buy, what they could pay for, and where their money is, day by day. */
@@ -17,12 +18,18 @@ final class HonestTrade {
     private static final double MICROS = 1e6;
     private static final long DAY = AwakeTimes.DAY;
 
+    /** Rows of the table of wishes, which would otherwise fill the heap of a long run. */
+    private static final int WISHES_MAX = 100_000;
+
     private final PaymentsSpec spec;
     private final Society society;
     private final List<double[]> wishes = new ArrayList<>();
 
-    /** Locks whose deposits are not free yet. */
-    private final List<MoneyLock> deposits = new ArrayList<>();
+    /** Locks whose deposits are not free yet, and that the first peer has not confirmed. */
+    private final List<MoneyLock> unconfirmed = new ArrayList<>();
+
+    /** How many deposits of confirmed locks become free on each day. */
+    private final TreeMap<Long, Long> deposits = new TreeMap<>();
 
     private final double[] wanted;
     private final double[] noMoney;
@@ -33,6 +40,7 @@ final class HonestTrade {
     private final double[] deposited;
     private double[][] balances = new double[0][];
     private int days;
+    private long wished;
 
     HonestTrade(PaymentsSpec spec, Society society) {
         this.spec = spec;
@@ -54,18 +62,19 @@ final class HonestTrade {
 
     void locked(long seconds, int consumer, int provider, MoneyLock lock) {
         wish(seconds, consumer, provider);
-        deposits.add(lock);
+        unconfirmed.add(lock);
     }
 
     private void wish(long seconds, int consumer, double provider) {
-        wishes.add(new double[] {(double) seconds, consumer, provider});
+        if (++wished <= WISHES_MAX) {
+            wishes.add(new double[] {(double) seconds, consumer, provider});
+        }
         wanted[(int) (seconds / DAY)]++;
     }
 
-    /** Samples the days that have ended. Called before each event, so that sampling adds none to the trace. */
-    void advance(long seconds) {
-        for (; days < spec.days() && (days + 1) * DAY <= seconds; days++) {
-            long end = (days + 1) * DAY - 1;
+    /** Samples a day at its last second. */
+    void sample(long end) {
+        if (days < spec.days()) {
             double[] free = society.peers().stream()
                     .mapToDouble(peer -> freeMicros(peer, end) / MICROS)
                     .sorted()
@@ -73,25 +82,36 @@ final class HonestTrade {
             poorest[days] = free[0];
             median[days] = (free[(free.length - 1) / 2] + free[free.length / 2]) / 2;
             richest[days] = free[free.length - 1];
-            deposits.removeIf(lock -> !lock.holdsStamp(Society.EPOCH_SECONDS + end));
-            Settled ledger = society.peers().get(0).books(end).own();
-            deposited[days] =
-                    deposits.stream().filter(lock -> ledger.counts(lock.id())).count()
-                            * spec.stampMicros()
-                            / MICROS
-                            / free.length;
+            deposited[days++] = heldDeposits(end) * spec.stampMicros() / MICROS / free.length;
         }
     }
 
-    private static long freeMicros(PaymentPeer peer, long seconds) {
-        return peer.books(seconds).own().freeMicros(peer.id());
+    /** In the ledger of the first peer. A lock is forgotten only after everybody has confirmed it. */
+    private long heldDeposits(long seconds) {
+        long clock = Society.EPOCH_SECONDS + seconds;
+        PaymentPeer first = society.peers().get(0);
+        unconfirmed.removeIf(lock -> {
+            boolean isConfirmed = !society.isTrade(lock)
+                    || society.ledgers().ofLock(first, lock, seconds).own().counts(lock.id());
+            if (isConfirmed) {
+                deposits.merge(lock.stampDay(), 1L, Long::sum);
+            }
+            return isConfirmed || !lock.holdsStamp(clock);
+        });
+        deposits.headMap(clock / DAY, true).clear();
+        return deposits.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** @param served locks of honest consumers that were served */
-    void audit(List<MoneyLock> served, long seconds) {
-        for (MoneyLock lock : served) {
-            sold[(int) Math.min(spec.days() - 1L, (lock.startSeconds() - Society.EPOCH_SECONDS) / DAY)]++;
-        }
+    private long freeMicros(PaymentPeer peer, long seconds) {
+        return society.ledgers().ofAccount(peer, peer, seconds).own().freeMicros(peer.id());
+    }
+
+    /** A lock of an honest consumer was served. */
+    void sold(MoneyLock lock) {
+        sold[(int) Math.min(spec.days() - 1L, (lock.startSeconds() - Society.EPOCH_SECONDS) / DAY)]++;
+    }
+
+    void end(long seconds) {
         balances = society.peers().stream()
                 .map(peer -> new double[] {peer.number(), (double) freeMicros(peer, seconds)})
                 .toArray(double[][]::new);
@@ -101,14 +121,19 @@ final class HonestTrade {
         double unaffordable = Arrays.stream(noMoney).sum();
         double inDeposits = Arrays.stream(deposited, 0, days).average().orElse(Double.NaN) * MICROS;
         List<Observation> seen = new ArrayList<>(List.of(
-                Observation.count("payments.wanted", "VMs that honest peers wanted to rent", wishes.size()),
+                Observation.count("payments.wanted", "VMs that honest peers wanted to rent", (double) wished),
                 Observation.count("payments.no_money", "of those, VMs for which they had no money", unaffordable)));
+        if (spec.purchases().perDay() > 0) {
+            seen.add(
+                    Observation.count("payments.expired", "locks that expired and were audited during the run", (double)
+                            society.forgottenLocks()));
+        }
         if (spec.purchases().perDay() > 0 && spec.peers().balanceMicros() > 0) {
             seen.add(new Observation(
                     "payments.no_money_share",
                     "demand for which there was no money",
                     "%",
-                    100 * unaffordable / wishes.size()));
+                    100 * unaffordable / (double) wished));
             seen.add(new Observation(
                     "payments.in_stamps",
                     "honest peers' money held in deposits, mean over days",
@@ -149,6 +174,15 @@ final class HonestTrade {
         double[] at = IntStream.rangeClosed(1, spec.days()).asDoubleStream().toArray();
         return new CurvePanel(
                 id, title, caption, Chart.Axis.linear("time", "d"), y, at, curves, 0, Double.POSITIVE_INFINITY, false);
+    }
+
+    List<Notice> notices() {
+        return wished <= WISHES_MAX
+                ? List.of()
+                : List.of(Notice.warning(
+                        "wishes",
+                        "the table \"wishes\" has only the first " + WISHES_MAX
+                                + " rows; metrics and charts cover the whole run"));
     }
 
     List<Records> records() {

@@ -13,12 +13,14 @@ import java.util.Map;
 final class Names {
     private final List<PeerId> peers = new ArrayList<>();
     private final Map<String, PeerId> names = new LinkedHashMap<>();
+    private final Map<PeerId, Integer> numbers = new LinkedHashMap<>();
     private final RandomStream stream;
 
     /** @param ids of the honest peers, by which others refer to them */
     Names(List<String> ids, RandomStream stream) {
         this.stream = stream;
         for (String id : ids) {
+            numbers.putIfAbsent(of(id), peers.size());
             peers.add(of(id));
         }
     }
@@ -29,7 +31,12 @@ final class Names {
 
     /** The peer of a name, who exists from now on if nobody had it. */
     PeerId of(String name) {
-        return names.computeIfAbsent(name, any -> PeerId.of(hash().toByteArray()));
+        return names.computeIfAbsent(name, any -> anonymous());
+    }
+
+    /** A new identity that nothing refers to by name. */
+    PeerId anonymous() {
+        return PeerId.of(hash().toByteArray());
     }
 
     /** What a scenario calls somebody. */
@@ -43,7 +50,7 @@ final class Names {
 
     /** The honest peer of a name, or -1. */
     int peer(PeerId id) {
-        return peers.indexOf(id);
+        return numbers.getOrDefault(id, -1);
     }
 
     Hash hash() {

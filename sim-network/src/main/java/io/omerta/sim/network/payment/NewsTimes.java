@@ -1,6 +1,8 @@
 package io.omerta.sim.network.payment;
 
+import io.omerta.sim.random.Mixing;
 import io.omerta.sim.random.RandomStream;
+import io.omerta.sim.random.RandomStreams;
 import java.util.Arrays;
 import java.util.List;
 
@@ -15,13 +17,35 @@ final class NewsTimes {
     private final PaymentsSpec.News news;
     private final AwakeTimes awake;
     private final int peers;
+    private final long[] heldDelays;
     private final RandomStream stream;
+    private final RandomStream broadcastKeys;
+    private long broadcasts;
 
-    NewsTimes(PaymentsSpec.News news, AwakeTimes awake, int peers, RandomStream stream) {
+    NewsTimes(PaymentsSpec.News news, AwakeTimes awake, int peers, RandomStreams streams) {
         this.news = news;
         this.awake = awake;
         this.peers = peers;
-        this.stream = stream;
+        long within = news.withinSeconds();
+        this.heldDelays = new long[] {0, 1, Math.min(60, within), Math.max(0, within - 1), within};
+        this.stream = streams.stream("payments.news");
+        this.broadcastKeys = streams.stream("payments.broadcasts");
+    }
+
+    /** Like {@link #openly} from a peer that is online, but each delay is drawn from the statement and the peer when it is needed. */
+    Broadcast broadcast(Statement statement, long at, int sender) {
+        long key = broadcastKeys.nextLong();
+        long within = news.withinSeconds();
+        long healed = news.splitAtSeconds() + news.splitSeconds();
+        boolean meetsSplit = news.splitSeconds() > 0 && at + within >= news.splitAtSeconds() && at < healed;
+        return new Broadcast(statement, broadcasts++, (meetsSplit ? healed : at) + within + 1, peer -> {
+            if (peer == sender) {
+                return at + 1;
+            }
+            long draw = Mixing.stafford13(key + peer);
+            long online = awake.isAlwaysOnline(peer) ? at : awake.up(peer, at, within);
+            return Math.max(at + 1, healed(online + delay(draw), sender, peer, delay(Mixing.stafford13(draw))));
+        });
     }
 
     /** What everybody is told at once, by somebody who hides nothing. */
@@ -111,11 +135,14 @@ final class NewsTimes {
     }
 
     private long delay() {
-        long within = news.withinSeconds();
-        if (!news.heldBack()) {
-            return (long) (stream.nextDouble() * (within + 1));
-        }
-        long[] delays = {0, 1, Math.min(60, within), Math.max(0, within - 1), within};
-        return delays[stream.nextInt(delays.length)];
+        return news.heldBack()
+                ? heldDelays[stream.nextInt(heldDelays.length)]
+                : (long) (stream.nextDouble() * (news.withinSeconds() + 1));
+    }
+
+    private long delay(long draw) {
+        return news.heldBack()
+                ? heldDelays[Math.floorMod(draw, heldDelays.length)]
+                : Math.floorMod(draw, news.withinSeconds() + 1);
     }
 }

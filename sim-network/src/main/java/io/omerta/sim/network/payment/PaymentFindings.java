@@ -7,6 +7,7 @@ import io.omerta.sim.network.payment.Disputes.Voice;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,10 @@ final class PaymentFindings {
     private final Society society;
     private final Names names;
     private final Disputes disputes;
+
+    /** By provider. */
+    private final long[] lost;
+
     private long judged;
     private long accepted;
     private int sold;
@@ -44,6 +49,7 @@ final class PaymentFindings {
         this.society = society;
         this.names = names;
         this.disputes = new Disputes(spec.news(), society, names);
+        this.lost = new long[society.peers().size()];
     }
 
     /** A consumer has paid ahead for what it never got. */
@@ -51,16 +57,27 @@ final class PaymentFindings {
         taken += micros;
     }
 
-    /** Whether a peer takes the money that a provider has earned, within a day after all could be settled. */
-    void judge(PaymentPeer peer, Sale sale, long seconds) {
-        if (sale.servedMicros() > 0) {
-            judged++;
-            accepted += society.paidMicros(peer, sale.lock(), seconds, AwakeTimes.DAY) >= sale.servedMicros() ? 1 : 0;
+    /**
+     * Whether a peer takes the money that a provider has earned, within a day after all could be settled.
+     *
+     * @param peers for how many with equal ledgers it stands
+     */
+    void judge(PaymentPeer peer, int peers, Sale sale, long seconds) {
+        if (peers > 0 && sale.servedMicros() > 0) {
+            judged += peers;
+            accepted +=
+                    society.paidMicros(peer, sale.lock(), seconds, AwakeTimes.DAY) >= sale.servedMicros() ? peers : 0;
         }
     }
 
-    void end(List<Sale> sales, long seconds) {
-        long[] lost = new long[society.peers().size()];
+    /** Every sale and lock has been audited. */
+    void end() {
+        audited = true;
+    }
+
+    /** Audits sales and locks that no longer change, each once. Conflicting locks must come in the same call. */
+    void audit(List<Sale> sales, Collection<MoneyLock> locks, long seconds) {
+        Ledgers ledgers = society.ledgers();
         for (Sale sale : sales) {
             long micros = sale.servedMicros();
             boolean ofAttacker = names.peer(sale.lock().account()) < 0;
@@ -73,7 +90,8 @@ final class PaymentFindings {
             servedToAttacker += ofAttacker ? micros : 0;
             waited += sale.waitedSeconds();
             Voice lowest = new Voice(sale.seller(), sale.lock(), micros);
-            for (PaymentPeer peer : society.peers()) {
+            for (Ledgers.Group group : ledgers.byConfirmed(sale.lock())) {
+                PaymentPeer peer = group.first();
                 long paid = peer == sale.seller() ? micros : society.paidMicros(peer, sale.lock(), seconds, 0);
                 lowest = paid < lowest.micros() ? new Voice(peer, sale.lock(), paid) : lowest;
             }
@@ -81,7 +99,8 @@ final class PaymentFindings {
             unpaid += micros - least;
             // A provider that began on trust never asked itself whether it could rely on the lock.
             boolean isReliable = sale.relied()
-                    || sale.seller().books(seconds).reliesAlone(sale.lock().id());
+                    || ledgers.ofLock(sale.seller(), sale.lock(), seconds)
+                            .reliesAlone(sale.lock().id());
             reliable += isReliable ? 1 : 0;
             if (isReliable && least < micros) {
                 firstUnpaid = reliedUnpaid == 0 ? disputes.unpaid(sale, lowest, seconds) : firstUnpaid;
@@ -90,20 +109,20 @@ final class PaymentFindings {
             lost[sale.seller().number()] += micros - least;
             worstLoss = Math.max(worstLoss, lost[sale.seller().number()]);
         }
-        compare(seconds);
-        audited = true;
+        compare(locks, seconds);
     }
 
     /** Looks for two honest peers who vouch for what cannot both be. */
-    private void compare(long seconds) {
+    private void compare(Collection<MoneyLock> locks, long seconds) {
         Map<Place, Voice> standing = new LinkedHashMap<>();
-        for (MoneyLock lock : society.locks()) {
+        for (MoneyLock lock : locks) {
             Voice paid = null;
             Voice cap = null;
             int counting = 0;
             int knowing = 0;
-            for (PaymentPeer peer : society.peers()) {
-                Books books = peer.books(seconds);
+            for (Ledgers.Group group : society.ledgers().byConfirmed(lock)) {
+                PaymentPeer peer = group.first();
+                Books books = society.ledgers().ofLock(peer, lock, seconds);
                 Word word = books.word(lock.id()).orElse(null);
                 if (word != null && (paid == null || word.paidMicros() > paid.micros())) {
                     paid = new Voice(peer, lock, word.paidMicros());
@@ -111,8 +130,8 @@ final class PaymentFindings {
                 if (word != null && (cap == null || word.capMicros() < cap.micros())) {
                     cap = new Voice(peer, lock, word.capMicros());
                 }
-                knowing += books.isKnown(lock.id()) ? 1 : 0;
-                counting += books.own().counts(lock.id()) ? 1 : 0;
+                knowing += books.isKnown(lock.id()) ? group.size() : 0;
+                counting += books.own().counts(lock.id()) ? group.size() : 0;
             }
             compared += knowing > 1 ? 1 : 0;
             countingLocks += counting > 0 ? 1 : 0;
@@ -147,10 +166,8 @@ final class PaymentFindings {
 
     List<Observation> observations() {
         List<Observation> seen = new ArrayList<>();
-        seen.add(Observation.count(
-                "payments.locks",
-                "locks that were shown to anybody",
-                society.locks().size()));
+        seen.add(Observation.count("payments.locks", "locks that were shown to anybody", (double)
+                (society.locks().size() + society.forgottenLocks())));
         seen.add(Observation.count(
                 "payments.counting", "locks that count with some honest peer", ifAudited(countingLocks)));
         seen.add(Observation.count("payments.sold", "locks that were served", ifAudited(sold)));
@@ -189,7 +206,7 @@ final class PaymentFindings {
         return seen;
     }
 
-    /** What only {@link #end} counts is not observed in a run that ends before. */
+    /** What the audit counts is not observed in a run that ends before it is complete. */
     private double ifAudited(double value) {
         return audited ? value : Double.NaN;
     }

@@ -8,7 +8,10 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,26 +24,41 @@ final class PaymentPeer {
     private final int number;
     private final PeerId id;
     private final long clockOffset;
-    private final Books books;
+    private final MoneyTerms terms;
+    private final boolean isAlwaysOnline;
     private final Belief belief;
-    private final Inquiry inquiry;
+    private LocalLedger ledger;
+    private Inquiry inquiry;
+    private boolean shares;
+
+    /** What its private ledger has received while it shares, for replays. */
+    private final List<Delivery> attackDeliveries = new ArrayList<>();
 
     /** As a witness, the lock that it has signed, by the one before it. */
     private final Map<Hash, Hash> witnessed = new TreeMap<>();
 
     /** For each lock of which it has taken a word from its jury, the most that liars had of that jury, in per cent. */
-    private final Map<Hash, Integer> taken = new TreeMap<>();
+    private final Map<Hash, Integer> taken = new LinkedHashMap<>();
 
     private final boolean judgesOnArrival;
 
     /** @param judgesOnArrival whether it depends on its clock which locks it takes, for a control */
     PaymentPeer(
-            int number, PeerId id, long clockOffset, MoneyTerms terms, long allowanceMicros, boolean judgesOnArrival) {
+            int number,
+            PeerId id,
+            long clockOffset,
+            MoneyTerms terms,
+            long allowanceMicros,
+            boolean judgesOnArrival,
+            boolean isAlwaysOnline) {
         this.judgesOnArrival = judgesOnArrival;
         this.number = number;
         this.id = id;
         this.clockOffset = clockOffset;
-        this.books = new Books(terms);
+        this.terms = terms;
+        this.isAlwaysOnline = isAlwaysOnline;
+        Books books = Books.ofSharedLocks(terms);
+        this.ledger = new LocalLedger(books, clockOffset);
         this.inquiry = new Inquiry(books);
         this.belief = new Belief(terms, allowanceMicros);
     }
@@ -51,6 +69,39 @@ final class PaymentPeer {
 
     PeerId id() {
         return id;
+    }
+
+    boolean isAlwaysOnline() {
+        return isAlwaysOnline;
+    }
+
+    /** Whether its view of honest trade comes from the {@link SharedLedger}. */
+    boolean shares() {
+        return shares;
+    }
+
+    void share() {
+        shares = true;
+    }
+
+    /** Stops sharing, and goes on with a complete ledger. */
+    void keep(LocalLedger whole, long seconds) {
+        ledger = whole;
+        inquiry = new Inquiry(whole.at(seconds));
+        shares = false;
+        attackDeliveries.clear();
+    }
+
+    List<Delivery> attackDeliveries() {
+        return attackDeliveries;
+    }
+
+    void expect(Delivery delivery) {
+        ledger.expect(delivery);
+    }
+
+    void forget(Hash lock) {
+        taken.remove(lock);
     }
 
     Belief belief() {
@@ -76,32 +127,45 @@ final class PaymentPeer {
     }
 
     void wakes(long seconds) {
-        books.awakeFrom(clock(seconds));
+        ledger.receiveUntil(seconds).awakeFrom(clock(seconds));
     }
 
     void sleeps(long seconds) {
-        books.asleepFrom(clock(seconds));
+        ledger.receiveUntil(seconds).asleepFrom(clock(seconds));
         inquiry.forget();
     }
 
     boolean hears(MoneyLock lock, Collection<PeerId> signers, long seconds) {
-        return takes(lock, clock(seconds)) && books.hear(lock, signers, clock(seconds));
+        return takes(lock, clock(seconds))
+                && receiving(new Statement.OfLock(lock, List.copyOf(signers)), seconds)
+                        .hear(lock, signers, clock(seconds));
     }
 
     private boolean takes(MoneyLock lock, long clock) {
-        return lock.isWellFormed(books.terms())
+        return lock.isWellFormed(terms)
                 && !(judgesOnArrival
                         && (lock.startSeconds() > clock + AHEAD_SECONDS || lock.endSeconds() > clock + MoneyTerms.DAY));
     }
 
     void hears(Claim claim, long seconds) {
-        books.hear(claim, clock(seconds));
+        receiving(new Statement.OfClaim(claim), seconds).hear(claim, clock(seconds));
     }
 
-    /** Its books as they are now. */
-    Books books(long seconds) {
-        books.advance(clock(seconds));
+    private Books receiving(Statement statement, long seconds) {
+        Books books = ledger.receiveUntil(seconds);
+        if (shares) {
+            attackDeliveries.add(new Delivery(
+                    seconds,
+                    Delivery.ATTACK_ORDER + attackDeliveries.size(),
+                    statement,
+                    books.settledSeconds() >= clock(seconds)));
+        }
         return books;
+    }
+
+    /** Its private ledger, which has all of the attacker's locks. Read honest trade through {@link Ledgers}. */
+    Books books(long seconds) {
+        return ledger.at(seconds);
     }
 
     /**
@@ -113,7 +177,7 @@ final class PaymentPeer {
         return before != null
                 && lock.startSeconds() <= clock(seconds)
                 && books(seconds).lock(before).isPresent()
-                && books.own().freeAfterMicros(before) >= lock.amountMicros()
+                && books(seconds).own().freeAfterMicros(before) >= lock.amountMicros()
                 && lock.id().equals(witnessed.computeIfAbsent(before, first -> lock.id()));
     }
 }

@@ -2,6 +2,7 @@ package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.session.Engine;
 import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.schema.BooleanSchema;
@@ -151,6 +152,13 @@ public final class PaymentsSchema implements WorkloadKinds {
             "[]",
             "Rules of money that nobody keeps, for controls: to see what an attack does without them.");
 
+    private static final Key<Engine> ENGINE = Key.withDefault(
+            "engine",
+            ChoiceSchema.of(Engine.class),
+            "fast",
+            "How ledgers are stored; trace and results are the same. fast: peers that are always online share one for honest trade."
+                    + " reference: each peer has its own. compared: runs both, and checks that they agree.");
+
     private static final UnionSchema.Kind<PaymentsSpec> KIND = new UnionSchema.Kind<>(
             "payments",
             "Money between peers without the messages of their sessions: who has signed what, when others hear of it,"
@@ -174,7 +182,8 @@ public final class PaymentsSchema implements WorkloadKinds {
                             STAMP,
                             ON_ARRIVAL,
                             WITHOUT,
-                            GRACE),
+                            GRACE,
+                            ENGINE),
                     PaymentsSchema::bind));
 
     @Override
@@ -203,6 +212,7 @@ public final class PaymentsSchema implements WorkloadKinds {
                 fields.get(STAMP),
                 fields.get(ON_ARRIVAL),
                 new LinkedHashSet<>(fields.get(WITHOUT)),
-                seconds(fields.get(GRACE)));
+                seconds(fields.get(GRACE)),
+                fields.get(ENGINE));
     }
 }

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.session.Engine;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.study.ReplicationModel;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
  * @param judgedOnArrival whether it depends on when a lock comes if it is taken, for a control
  * @param without rules that nobody keeps, for controls
  * @param graceSeconds the longest grace period of a lock, in whole days
+ * @param engine whether peers that are always online share a ledger; results are the same
  */
 public record PaymentsSpec(
         int days,
@@ -31,13 +33,28 @@ public record PaymentsSpec(
         long stampMicros,
         boolean judgedOnArrival,
         Set<MoneyRule> without,
-        long graceSeconds)
+        long graceSeconds,
+        Engine engine)
         implements ModelledWorkload {
     /** After the last day on which something begins, until everything counts that ever will. */
     private static final long SETTLING_DAYS = 4;
 
     public PaymentsSpec {
         without = without.isEmpty() ? Collections.emptySet() : Collections.unmodifiableSet(EnumSet.copyOf(without));
+    }
+
+    /** With the fast engine. */
+    public PaymentsSpec(
+            int days,
+            Peers peers,
+            News news,
+            Purchases purchases,
+            AttackSpec attack,
+            long stampMicros,
+            boolean judgedOnArrival,
+            Set<MoneyRule> without,
+            long graceSeconds) {
+        this(days, peers, news, purchases, attack, stampMicros, judgedOnArrival, without, graceSeconds, Engine.FAST);
     }
 
     /** Without a grace period. */
@@ -63,6 +80,12 @@ public record PaymentsSpec(
             long stampMicros,
             Set<MoneyRule> without) {
         this(days, peers, news, purchases, attack, stampMicros, false, without);
+    }
+
+    /** The same with another engine. */
+    public PaymentsSpec with(Engine other) {
+        return new PaymentsSpec(
+                days, peers, news, purchases, attack, stampMicros, judgedOnArrival, without, graceSeconds, other);
     }
 
     /** A drawn time, moved back by whole grace periods if it is too late for the audit: the run has room for only one of them. */

@@ -1,30 +1,25 @@
 package io.omerta.sim.network.payment;
 
-import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Claim;
-import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Price;
-import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.session.Engine;
 import io.omerta.sim.kernel.EventHandler;
 import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.kernel.PrimitiveKernel;
+import io.omerta.sim.kernel.QueueKind;
 import io.omerta.sim.network.region.NodePopulation;
-import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class PaymentsWorkload implements ReplicationModel {
     private static final long NANOS = 1_000_000_000L;
 
-    /** The longest time that may be paid ahead. */
-    private static final long AHEAD_SECONDS = 60;
+    /** Honest trade acts in the second half of a second, so that its reads never delay a statement of the attacker. */
+    private static final long TRADE_NANOS = NANOS / 2;
 
     private static final long DAY = AwakeTimes.DAY;
 
@@ -57,19 +52,10 @@ public final class PaymentsWorkload implements ReplicationModel {
     private final PaymentFindings findings;
     private final HonestTrade trade;
     private final List<Statement> statements = new ArrayList<>();
-    private final List<Sale> sales = new ArrayList<>();
-
-    /** The same by what their locks follow. */
-    private final Map<Place, List<Sale>> salesAt = new LinkedHashMap<>();
-
-    /** Locks that their providers have seen. */
-    private final Set<Hash> offered = new TreeSet<>();
-
-    private final Map<Integer, Hash> lastLock = new LinkedHashMap<>();
-    private final RandomStream purchases;
-
-    /** When the latest purchase of each peer was due. What is due while it sleeps, it buys when it wakes. */
-    private final long[] dueSeconds;
+    private final Sales sales = new Sales();
+    private final TradeLocks tradeLocks;
+    private final Consumers consumers;
+    private @Nullable EngineComparison comparison;
 
     private final long endSeconds;
     private final int heardType;
@@ -79,13 +65,17 @@ public final class PaymentsWorkload implements ReplicationModel {
     private final int purchaseType;
     private final int judgeType;
     private final int inquiryType;
-    private int strangers;
+    private final int offerType;
+    private long daysEnded;
     private boolean finished;
 
     /** @param search finds the worst attack, if the specification asks for more than one try */
     public PaymentsWorkload(
             PaymentsSpec spec, EventKernel kernel, NodePopulation nodes, RandomStreams streams, AttackSearch search) {
         this(spec, kernel, nodes, streams, () -> new AttackChoices(spec, nodes, streams).worst(search));
+        if (spec.engine() == Engine.COMPARED) {
+            compareWith(spec, nodes, streams);
+        }
     }
 
     /** @param plan moves of the attacker */
@@ -102,13 +92,14 @@ public final class PaymentsWorkload implements ReplicationModel {
         this.endSeconds = spec.auditSeconds();
         this.awake = new AwakeTimes(spec.peers().naps(), ids.size(), endSeconds - 2 * DAY, streams);
         this.society = new Society(spec, ids.size(), names, awake, streams);
-        this.news = new NewsTimes(spec.news(), awake, ids.size(), streams.stream("payments.news"));
+        this.news = new NewsTimes(spec.news(), awake, ids.size(), streams);
         this.plan = plan;
         this.attack = new AttackStatements(moves, 0, names, society.peers());
         this.findings = new PaymentFindings(spec, society, names);
         this.trade = new HonestTrade(spec, society);
-        this.purchases = streams.stream("payments.purchases");
-        this.dueSeconds = new long[ids.size()];
+        this.tradeLocks = new TradeLocks(society);
+        this.consumers =
+                new Consumers(spec, society, names, tradeLocks, trade, findings, streams.stream("payments.purchases"));
         this.heardType = eventType("payments: heard", this::heard);
         this.awakeType = eventType("payments: wakes or sleeps", this::awakeChanges);
         this.moveType = eventType("payments: attacker states", this::moves);
@@ -116,13 +107,39 @@ public final class PaymentsWorkload implements ReplicationModel {
         this.purchaseType = eventType("payments: buys", this::buys);
         this.judgeType = eventType("payments: accepts", this::judges);
         this.inquiryType = eventType("payments: asks what it missed", this::inquires);
+        this.offerType = eventType("payments: provider receives a lock", this::offered);
+    }
+
+    /** Runs a workload with the reference engine beside this one, against the same attack. */
+    void compareWith(PaymentsSpec other, NodePopulation nodes, RandomStreams streams) {
+        EventKernel second = new PrimitiveKernel(QueueKind.HEAP);
+        comparison = new EngineComparison(
+                this, new PaymentsWorkload(other.with(Engine.REFERENCE), second, nodes, streams, () -> moves), second);
+    }
+
+    Society society() {
+        return society;
     }
 
     private int eventType(String name, EventHandler handler) {
         return kernel.eventType(name, (target, source, a, b, c, body) -> {
-            trade.advance(seconds());
+            advance(seconds());
             handler.handle(target, source, a, b, c, body);
         });
+    }
+
+    /** Does the periodic work that is due before a second. Called before each event, so that it adds none to the trace. */
+    void advance(long seconds) {
+        while ((daysEnded + 1) * DAY <= seconds) {
+            long end = ++daysEnded * DAY - 1;
+            society.ledgers().advance(end);
+            tradeLocks.expire(end, lock -> audit(List.of(sales.remove(lock)), List.of(lock), end));
+            trade.sample(end);
+            if (comparison != null) {
+                comparison.compareLedgers(end);
+            }
+        }
+        society.ledgers().advance(seconds - 1);
     }
 
     @Override
@@ -142,10 +159,31 @@ public final class PaymentsWorkload implements ReplicationModel {
             at(moves.get(move).atSeconds(), moveType, 0, move, 0);
         }
         at(endSeconds, judgeType, 0, -1, 0);
+        if (moves.stream()
+                .anyMatch(move -> move instanceof AttackSpec.Lock lock && names.peer(names.of(lock.by())) >= 0)) {
+            society.ledgers().stopSharing(-1, "the attacker signs for an honest peer");
+        }
+        if (comparison != null) {
+            comparison.start();
+        }
     }
 
     private void at(long seconds, int type, int target, long a, long b) {
         kernel.schedule(Math.max(kernel.now(), seconds * NANOS), target + 1, type, target, a, b, 0, null);
+    }
+
+    private void tradeAt(long seconds, int type, int target, long a, long b, @Nullable MoneyLock lock) {
+        kernel.schedule(Math.max(kernel.now(), seconds * NANOS + TRADE_NANOS), target + 1, type, target, a, b, 0, lock);
+    }
+
+    /** Schedules an event that needs a lock to be still held. */
+    private void about(MoneyLock lock, long seconds, int type, int target, long a, long b) {
+        if (!society.isTrade(lock)) {
+            at(seconds, type, target, a, b);
+        } else {
+            tradeLocks.keepUntil(lock, seconds);
+            tradeAt(seconds, type, target, a, b, lock);
+        }
     }
 
     private long seconds() {
@@ -194,55 +232,67 @@ public final class PaymentsWorkload implements ReplicationModel {
         if (heard instanceof Statement.OfClaim claim) {
             peer.hears(claim.claim(), now);
         } else if (heard instanceof Statement.OfLock said && peer.hears(said.lock(), said.signers(), now)) {
-            MoneyLock lock = said.lock();
-            if (lock.provider().equals(peer.id()) && offered.add(lock.id())) {
-                Sale sale = new Sale(lock, peer, spec, society, new ProviderSurroundings(sales.size()), now);
-                sales.add(sale);
-                salesAt.computeIfAbsent(Place.of(lock), first -> new ArrayList<>(1))
-                        .add(sale);
-                sale.begin(now);
-            }
-            contest(peer, lock, now);
+            received(peer, said.lock(), now);
         }
     }
 
-    /** Tells a provider's sales of a rival to their locks. */
-    private void contest(PaymentPeer peer, MoneyLock rival, long now) {
-        for (Sale sale : salesAt.getOrDefault(Place.of(rival), List.of())) {
-            if (sale.seller() == peer && !sale.lock().id().equals(rival.id())) {
-                sale.contested(now);
-            }
-        }
+    private Broadcast publish(MoneyLock lock, Statement statement, int sender) {
+        Broadcast sent = news.broadcast(statement, seconds(), sender);
+        tradeLocks.keepUntil(lock, society.ledgers().publish(lock, sent, seconds()));
+        return sent;
     }
 
     // ---- Providers
 
+    private void offered(int provider, int source, long a, long b, long c, @Nullable Object lock) {
+        received(society.peers().get(provider), (MoneyLock) Objects.requireNonNull(lock), seconds());
+    }
+
+    private void received(PaymentPeer peer, MoneyLock lock, long now) {
+        if (lock.provider().equals(peer.id()) && !sales.has(lock)) {
+            Sale sale = new Sale(lock, peer, spec, society, new ProviderSurroundings(sales.nextNumber(), lock), now);
+            sales.add(sale);
+            sale.begin(now);
+        }
+        sales.contest(peer, lock, now);
+    }
+
     private final class ProviderSurroundings implements Sale.Surroundings {
         private final int sale;
+        private final MoneyLock lock;
 
-        ProviderSurroundings(int sale) {
+        ProviderSurroundings(int sale, MoneyLock lock) {
             this.sale = sale;
+            this.lock = lock;
         }
 
         @Override
         public void later(long seconds, PaymentPeer seller, Sale.Step step) {
-            at(seconds, saleType, seller.number(), sale, step.ordinal());
+            about(lock, seconds, saleType, seller.number(), sale, step.ordinal());
         }
 
         @Override
         public void show(PaymentPeer seller, Claim claim, long seconds) {
-            spread(new Statement.OfClaim(claim), news.openly(seconds, seller.number()));
+            if (society.isTrade(lock)) {
+                publish(lock, new Statement.OfClaim(claim), seller.number());
+            } else {
+                spread(new Statement.OfClaim(claim), news.openly(seconds, seller.number()));
+            }
         }
     }
 
     private void saleContinues(int peer, int source, long number, long step, long c, @Nullable Object body) {
-        Sale sale = sales.get((int) number);
+        Sale sale = sales.get(number);
         Sale.Step taken = Sale.Step.values()[(int) step];
         sale.take(taken, seconds());
         if (taken == Sale.Step.SETTLE) {
-            for (PaymentPeer judge : society.peers()) {
-                if (judge != sale.seller()) {
-                    at(news.caughtUp(judge.number(), seconds()), judgeType, judge.number(), number, 0);
+            boolean isTrade = society.isTrade(sale.lock());
+            for (Ledgers.Group group : society.ledgers().byConfirmed(sale.lock())) {
+                PaymentPeer judge = group.first();
+                if (isTrade && judge.isAlwaysOnline()) {
+                    findings.judge(judge, group.sizeWithout(sale.seller()), sale, seconds());
+                } else if (judge != sale.seller()) {
+                    about(sale.lock(), news.caughtUp(judge.number(), seconds()), judgeType, judge.number(), number, 0);
                 }
             }
         }
@@ -301,87 +351,50 @@ public final class PaymentsWorkload implements ReplicationModel {
     // ---- Honest purchases
 
     private void schedulePurchase(int peer, long after) {
-        double perDay = spec.purchases().perDay();
-        if (perDay > 0) {
-            dueSeconds[peer] +=
-                    1 + (long) Math.min(purchases.nextExponential() * DAY / perDay, (double) spec.days() * DAY);
-            long time = awake.up(peer, Math.max(dueSeconds[peer], after + 1), 1);
-            if (time < spec.days() * DAY) {
-                at(time, purchaseType, peer, 0, 0);
-            }
-        }
+        consumers.nextSeconds(peer, after).ifPresent(time -> tradeAt(time, purchaseType, peer, 0, 0, null));
     }
 
-    private void buys(int number, int source, long a, long b, long c, @Nullable Object body) {
-        long now = seconds();
-        schedulePurchase(number, now);
-        PaymentPeer consumer = society.peers().get(number);
-        if (purchases.nextBernoulli(spec.purchases().fromStrangers())) {
-            findings.taken(paidAhead(consumer, now));
-            trade.unmet(now, number, false);
-            return;
-        }
-        List<Integer> known = society.acquaintances(number).stream()
-                .filter(other -> awake.isAwake(other, now))
-                .toList();
-        long amount = spec.peers().rateMicros() * spec.purchases().hours();
-        long free = consumer.books(now).own().freeMicros(consumer.id())
-                - society.terms().stampMicros();
-        if (!known.isEmpty() && free >= amount) {
-            PaymentPeer provider = society.peers().get(known.get(purchases.nextInt(known.size())));
-            long start = consumer.clock(now);
-            long grace = Grace.ofNextLockSeconds(
-                    consumer.books(now), consumer.belief(), consumer.id(), provider.id(), amount, start);
-            MoneyLock lock = new MoneyLock(
-                    names.hash(),
-                    consumer.id(),
-                    lastLock.get(number),
-                    provider.id(),
-                    amount,
-                    spec.peers().rateMicros(),
-                    start,
-                    start + Math.min(MoneyTerms.DAY, (spec.purchases().hours() + 3L) * MoneyTerms.HOUR) + grace,
-                    List.of(),
-                    start,
-                    List.of());
-            lastLock.put(number, lock.id());
-            society.shown(lock);
-            spread(new Statement.OfLock(lock, List.of()), news.openly(now, number));
-            trade.locked(now, number, provider.number(), lock);
-        } else {
-            trade.unmet(now, number, free < amount);
-        }
+    private void buys(int consumer, int source, long a, long b, long c, @Nullable Object body) {
+        schedulePurchase(consumer, seconds());
+        consumers
+                .buy(consumer, seconds())
+                .filter(lock -> lock.isWellFormed(society.terms()))
+                .ifPresent(lock -> {
+                    Broadcast sent = publish(lock, new Statement.OfLock(lock, List.of()), consumer);
+                    int provider = names.provider(lock);
+                    about(
+                            lock,
+                            Math.min(endSeconds, sent.arrivalSeconds().applyAsLong(provider)),
+                            offerType,
+                            provider,
+                            0,
+                            0);
+                });
     }
 
-    /** What a stranger gets who asks for the most that may be paid ahead, and then does not serve. */
-    private long paidAhead(PaymentPeer consumer, long now) {
-        PeerId stranger = names.of("stranger-" + strangers++);
-        long ahead = Price.ofSeconds(AHEAD_SECONDS, spec.peers().rateMicros(), Long.MAX_VALUE);
-        long clock = consumer.clock(now);
-        Belief belief = consumer.belief();
-        if (belief.needMicros(ahead, stranger, List.of(), clock) > belief.leftMicros(clock)) {
-            return 0;
-        }
-        belief.risk(names.hash(), ahead, stranger, List.of(), clock);
-        return ahead;
-    }
-
-    // ---- What came of it
+    // ---- Results
 
     private void judges(int peer, int source, long sale, long b, long c, @Nullable Object body) {
         if (sale >= 0) {
-            findings.judge(society.peers().get(peer), sales.get((int) sale), seconds());
+            findings.judge(society.peers().get(peer), 1, sales.get(sale), seconds());
         } else {
-            findings.end(sales, seconds());
-            trade.audit(
-                    sales.stream()
-                            .filter(one -> one.servedMicros() > 0
-                                    && names.peer(one.lock().account()) >= 0)
-                            .map(Sale::lock)
-                            .toList(),
-                    seconds());
+            audit(sales.all(), society.locks(), seconds());
+            findings.end();
+            trade.end(seconds());
+            if (comparison != null) {
+                comparison.compareResults(findings.checks());
+            }
             finished = true;
             kernel.stop();
+        }
+    }
+
+    private void audit(List<Sale> ended, Collection<MoneyLock> locks, long seconds) {
+        findings.audit(ended, locks, seconds);
+        for (Sale sale : ended) {
+            if (sale.servedMicros() > 0 && names.peer(sale.lock().account()) >= 0) {
+                trade.sold(sale.lock());
+            }
         }
     }
 
@@ -402,8 +415,12 @@ public final class PaymentsWorkload implements ReplicationModel {
 
     @Override
     public List<Observation> observations() {
-        return Stream.concat(findings.observations().stream(), trade.observations().stream())
-                .toList();
+        List<Observation> seen = new ArrayList<>(findings.observations());
+        seen.addAll(trade.observations());
+        if (comparison != null) {
+            seen.add(comparison.sharedLocks());
+        }
+        return seen;
     }
 
     @Override
@@ -418,6 +435,15 @@ public final class PaymentsWorkload implements ReplicationModel {
 
     @Override
     public List<Check> checks() {
-        return findings.checks();
+        return Stream.concat(
+                        findings.checks().stream(),
+                        Stream.ofNullable(comparison).map(EngineComparison::check))
+                .toList();
+    }
+
+    @Override
+    public List<Notice> notices() {
+        return Stream.concat(society.ledgers().notices().stream(), trade.notices().stream())
+                .toList();
     }
 }

@@ -5,9 +5,11 @@ import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -134,9 +136,11 @@ final class Sale {
             surroundings.later(up, seller, Step.LOOK);
             return;
         }
-        Opinion opinion = society.ask(seller, lock, seconds);
+        Opinion opinion = needsNoAnswers(seconds)
+                ? new Opinion(books(seconds).own(), Collections.emptyMap())
+                : society.ask(seller, lock, seconds);
         boolean safe = relies(opinion, seconds);
-        Beginning beginning = Beginning.of(lock.id(), seller.books(seconds), opinion.settled(), safe, seller.belief());
+        Beginning beginning = Beginning.of(lock.id(), books(seconds), opinion.settled(), safe, seller.belief());
         boolean waited = seconds >= heardAt + Beginning.RIVAL_WAIT_SECONDS;
         if (spec.peers().waits() ? safe && beginning != Beginning.NEVER : begins(beginning, waited)) {
             serve(seconds, latest);
@@ -150,6 +154,24 @@ final class Sale {
             over = true;
             surroundings.show(seller, new Claim(lock.id(), 0, true), seconds);
         }
+    }
+
+    /**
+     * Answers change nothing about a firm and backed lock, or a covered one in its first hour. The reference engine asks anyway, so that comparing the engines
+     * tests this.
+     */
+    private boolean needsNoAnswers(long seconds) {
+        if (!society.ledgers().isShared(seller, lock) || spec.without().contains(MoneyRule.RELY)) {
+            return false;
+        }
+        Books books = books(seconds);
+        boolean isFirm =
+                books.firm().counts(lock.id()) && books.isBacked(lock.id()).orElse(false);
+        return isFirm || (books.own().freeAfterMicros(lock.id()) >= 0 && !books.isQuiet(lock.id()));
+    }
+
+    private Books books(long seconds) {
+        return society.ledgers().ofLock(seller, lock, seconds);
     }
 
     private static boolean begins(Beginning beginning, boolean waited) {
@@ -168,7 +190,7 @@ final class Sale {
                             lock.id(),
                             Beginning.riskMicros(lock),
                             lock.account(),
-                            seller.books(seconds).vouching(lock),
+                            books(seconds).vouching(lock),
                             seller.clock(seconds));
         }
         surroundings.later(Math.min(endsAt, seconds + HOUR), seller, Step.SHOW);
@@ -178,7 +200,7 @@ final class Sale {
 
     /** Whether it can rely on the lock by now, or has enough belief or allowance for the next hour. */
     private boolean mayGoOn(long seconds) {
-        Books books = seller.books(seconds);
+        Books books = books(seconds);
         Belief belief = seller.belief();
         // It looks once an hour, and decides for the hour to come.
         long micros = Beginning.riskMicros(lock, books, books.own(), seconds + 1 - heardAt);
@@ -207,7 +229,7 @@ final class Sale {
 
     /** @param voicesCarry whether the amount is put at risk with those on whose word it relies */
     private boolean relies(Opinion opinion, long seconds, boolean voicesCarry) {
-        Books books = seller.books(seconds);
+        Books books = books(seconds);
         long now = seller.clock(seconds);
         relied = books.relies(lock.id(), opinion.settled(), opinion.said(), peer -> seller.belief()
                 .answerMicros(lock.id(), peer, opinion.said().getOrDefault(peer, false), now));
@@ -228,7 +250,7 @@ final class Sale {
         if (!over) {
             over = true;
             served = seconds - begunAt;
-            if (!relied && !seller.books(seconds).firm().counts(lock.id())) {
+            if (!relied && !books(seconds).firm().counts(lock.id())) {
                 seller.belief().raise(lock.id(), servedMicros());
             }
             surroundings.show(seller, new Claim(lock.id(), servedMicros(), true), seconds);
@@ -237,7 +259,7 @@ final class Sale {
 
     /** All that can still come of the lock has come. */
     private void settle(long seconds) {
-        Books books = seller.books(seconds);
+        Books books = books(seconds);
         long paid = books.own().counts(lock.id()) ? books.own().paidMicros(lock.id()) : 0;
         long now = seller.clock(seconds);
         // What counts here and is not firm may count with nobody else.

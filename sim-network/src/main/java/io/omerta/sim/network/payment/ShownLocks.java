@@ -11,9 +11,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** All locks that were ever shown to anybody, by those whose money they move. */
+/** The locks that were shown to anybody and have not expired, by those whose money they move. */
 final class ShownLocks {
     private static final class OfAccount {
         final List<MoneyLock> locks = new ArrayList<>();
@@ -22,13 +22,21 @@ final class ShownLocks {
         final Map<Integer, Integer> settled = new LinkedHashMap<>();
     }
 
-    private final Map<PeerId, OfAccount> accounts = new TreeMap<>();
+    private final Map<PeerId, OfAccount> accounts = new LinkedHashMap<>();
     private final Set<MoneyLock> shown = new LinkedHashSet<>();
 
     void add(MoneyLock lock) {
         if (shown.add(lock)) {
             of(lock.account()).locks.add(lock);
             of(lock.provider()).locks.add(lock);
+        }
+    }
+
+    void remove(MoneyLock lock) {
+        shown.remove(lock);
+        for (OfAccount account : List.of(of(lock.account()), of(lock.provider()))) {
+            account.locks.remove(lock);
+            account.settled.clear();
         }
     }
 
@@ -44,12 +52,12 @@ final class ShownLocks {
      * The locks on which it depends whether one counts with a peer: those of its account, those that pay it, and so on, as far as words
      * can change them.
      */
-    Set<MoneyLock> related(MoneyLock lock, int peer, Settled own) {
+    Set<MoneyLock> related(MoneyLock lock, int peer, Predicate<MoneyLock> isSettled) {
         Set<MoneyLock> related = new LinkedHashSet<>();
         Set<PeerId> seen = new LinkedHashSet<>(List.of(lock.account()));
         ArrayDeque<PeerId> open = new ArrayDeque<>(seen);
         for (PeerId account = open.poll(); account != null; account = open.poll()) {
-            for (MoneyLock each : unsettled(of(account), peer, own)) {
+            for (MoneyLock each : unsettled(of(account), peer, isSettled)) {
                 related.add(each);
                 if (seen.add(each.account())) {
                     open.add(each.account());
@@ -59,10 +67,10 @@ final class ShownLocks {
         return related;
     }
 
-    private static List<MoneyLock> unsettled(OfAccount account, int peer, Settled own) {
+    private static List<MoneyLock> unsettled(OfAccount account, int peer, Predicate<MoneyLock> isSettled) {
         List<MoneyLock> unsettled = new ArrayList<>();
         for (int i = account.settled.getOrDefault(peer, 0); i < account.locks.size(); i++) {
-            if (!isSettled(account.locks.get(i).id(), own)) {
+            if (!isSettled.test(account.locks.get(i))) {
                 unsettled.add(account.locks.get(i));
             } else if (unsettled.isEmpty()) {
                 account.settled.put(peer, i + 1);

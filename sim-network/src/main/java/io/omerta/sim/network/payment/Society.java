@@ -10,6 +10,7 @@ import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Word;
 import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.random.RandomStream;
@@ -18,18 +19,22 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The honest peers of a run, whom each of them knows, and those among their acquaintances who lie. */
 final class Society {
     /** What clocks show when a run begins. */
     static final long EPOCH_SECONDS = 1_700_000_000L;
 
-    private static final int[] CLOCK_OFFSETS = {-30, 0, 30};
+    private static final int SKEW_SECONDS = 30;
+    private static final int[] CLOCK_OFFSETS = {-SKEW_SECONDS, 0, SKEW_SECONDS};
 
     /** How often a liar has something to say of a lock. */
     private static final double TALKATIVE = 0.7;
@@ -46,12 +51,20 @@ final class Society {
 
     private final ShownLocks shown = new ShownLocks();
 
+    /** Those of the shown locks that honest peers have signed. */
+    private final Set<Hash> traded = new LinkedHashSet<>();
+
+    private final List<PaymentPeer> sometimesOffline;
+    private final Ledgers ledgers;
+    private final RandomStreams streams;
     private final RandomStream lies;
+    private long forgottenLocks;
 
     Society(PaymentsSpec spec, int count, Names names, AwakeTimes awake, RandomStreams streams) {
         this.spec = spec;
         this.names = names;
         this.awake = awake;
+        this.streams = streams;
         this.lies = streams.stream("payments.lies");
         Map<PeerId, Long> grants = new TreeMap<>();
         for (int peer = 0; peer < count; peer++) {
@@ -73,11 +86,27 @@ final class Society {
                     EPOCH_SECONDS + CLOCK_OFFSETS[clocks.nextInt(CLOCK_OFFSETS.length)],
                     terms,
                     spec.peers().allowanceMicros(),
-                    spec.judgedOnArrival()));
+                    spec.judgedOnArrival(),
+                    awake.isAlwaysOnline(peer)));
         }
         for (int peer = 0; peer < count; peer++) {
             acquaint(peer, count, streams.stream("payments.acquaintances", peer));
         }
+        this.sometimesOffline =
+                peers.stream().filter(peer -> !peer.isAlwaysOnline()).toList();
+        this.ledgers = new Ledgers(
+                peers,
+                names,
+                terms,
+                spec.engine() != Engine.REFERENCE && spec.purchases().perDay() > 0);
+    }
+
+    static long slowestClock(long seconds) {
+        return EPOCH_SECONDS + seconds - SKEW_SECONDS;
+    }
+
+    static long fastestClock(long seconds) {
+        return EPOCH_SECONDS + seconds + SKEW_SECONDS;
     }
 
     private void acquaint(int self, int count, RandomStream stream) {
@@ -119,11 +148,40 @@ final class Society {
         return awake;
     }
 
-    void shown(MoneyLock lock) {
-        shown.add(lock);
+    Ledgers ledgers() {
+        return ledgers;
     }
 
-    /** Every lock that was shown to anybody. */
+    /** The attacker shows a lock. */
+    void shown(MoneyLock lock) {
+        shown.add(lock);
+        ledgers.attacked(lock);
+    }
+
+    /** An honest peer signs a lock. */
+    void traded(MoneyLock lock) {
+        shown.add(lock);
+        traded.add(lock.id());
+    }
+
+    /** Whether a lock is between honest peers, and not forgotten. */
+    boolean isTrade(MoneyLock lock) {
+        return traded.contains(lock.id());
+    }
+
+    void forget(MoneyLock lock) {
+        shown.remove(lock);
+        traded.remove(lock.id());
+        ledgers.release(lock);
+        sometimesOffline.forEach(peer -> peer.forget(lock.id()));
+        forgottenLocks++;
+    }
+
+    long forgottenLocks() {
+        return forgottenLocks;
+    }
+
+    /** Every lock that was shown to anybody and is not forgotten. */
     Set<MoneyLock> locks() {
         return shown.all();
     }
@@ -135,12 +193,20 @@ final class Society {
 
     /** The same if it has some time, and asks each of them when both are awake. */
     Opinion ask(PaymentPeer asking, MoneyLock lock, long seconds, long patience) {
-        return ask(asking, lock, own -> shown.related(lock, asking.number(), own), seconds, patience);
+        return ask(
+                asking,
+                lock,
+                own -> shown.related(
+                        lock,
+                        asking.number(),
+                        each -> ledgers.isFinal(asking, each) || ShownLocks.isSettled(each.id(), own)),
+                seconds,
+                patience);
     }
 
     /** What a peer takes a lock to have paid, once it has asked as far as it needs to. */
     long paidMicros(PaymentPeer asking, MoneyLock lock, long seconds, long patience) {
-        Settled settled = asking.books(seconds).own();
+        Settled settled = ledgers.ofLock(asking, lock, seconds).own();
         if (!settled.counts(lock.id())) {
             settled = ask(asking, lock, seconds, patience).settled();
         } else if (!ShownLocks.isSettled(lock.id(), settled)) {
@@ -156,7 +222,7 @@ final class Society {
             Function<Settled, Collection<MoneyLock>> about,
             long seconds,
             long patience) {
-        Books books = asking.books(seconds);
+        Books books = ledgers.withSources(asking, lock, seconds);
         if (spec.without().contains(MoneyRule.VOUCH)) {
             return new Opinion(books.own(), new LinkedHashMap<>());
         }
@@ -166,17 +232,21 @@ final class Society {
         for (int number : acquaintances.get(asking.number())) {
             PaymentPeer other = peers.get(number);
             if (meet(asking.number(), number, seconds, patience) && !other.id().equals(lock.provider())) {
-                Books theirs = other.books(seconds);
                 Map<Hash, Word> heard = new TreeMap<>();
-                related.forEach(each -> theirs.word(each.id()).ifPresent(word -> heard.put(each.id(), word)));
+                related.forEach(
+                        each -> ledgers.word(other, each, seconds).ifPresent(word -> heard.put(each.id(), word)));
                 words.put(other.id(), heard);
-                said.put(other.id(), theirs.own().counts(lock.id()));
+                said.put(other.id(), ledgers.ofLock(other, lock, seconds).own().counts(lock.id()));
             }
         }
+        // The fast engine skips some questions about honest trade, which must not shift the draws of others.
+        RandomStream draws = liars.isEmpty() || !isTrade(lock)
+                ? lies
+                : streams.stream("payments.trade-lies", lock.id().word(0) + seconds * peers.size() + asking.number());
         for (PeerId liar : liars) {
             Map<Hash, Word> invented = new TreeMap<>();
             for (MoneyLock each : related) {
-                if (lies.nextBernoulli(TALKATIVE)) {
+                if (draws.nextBernoulli(TALKATIVE)) {
                     invented.put(each.id(), new Word(each.amountMicros(), 0));
                 }
             }
@@ -212,18 +282,53 @@ final class Society {
             } else if (awake.isAwake(number, seconds)
                     && !spec.news().separates(asking.number(), number, peers.size(), seconds)) {
                 PaymentPeer other = peers.get(number);
-                Books theirs = other.books(seconds);
+                other.books(seconds);
                 for (MoneyLock lock : open) {
                     asking.inquiry()
                             .hear(
                                     member,
                                     lock.id(),
-                                    theirs.word(lock.id()).orElse(null),
+                                    ledgers.word(other, lock, seconds).orElse(null),
                                     other.inquiry().isSure(lock.id()));
                 }
             }
         }
         asking.inquiry().decide(jury).keySet().forEach(lock -> asking.took(lock, liarsPercent(jury)));
+    }
+
+    /**
+     * Peers that still miss an honest payment when its gossip has ended take it from the jurors that they meet within a day. This stands
+     * for the correction of balances in nodes. Liars deny the payment, and jurors that miss it too abstain.
+     */
+    void correct(MoneyLock lock, long seconds) {
+        if (spec.without().contains(MoneyRule.VOUCH)) {
+            return;
+        }
+        Predicate<Word> isComplete = word -> word.paidMicros() == word.capMicros();
+        for (PaymentPeer asking : sometimesOffline) {
+            Books books = asking.books(seconds);
+            if (books.word(lock.id()).filter(isComplete).isPresent()) {
+                continue;
+            }
+            Jury jury = jury(asking, seconds);
+            Map<PeerId, Word> answers = new LinkedHashMap<>();
+            for (PeerId member : jury.beliefMicros().keySet()) {
+                int number = names.peer(member);
+                if (number < 0) {
+                    answers.put(member, new Word(0, 0));
+                } else if (meet(asking.number(), number, seconds, AwakeTimes.DAY)) {
+                    ledgers.word(peers.get(number), lock, seconds).ifPresent(word -> answers.put(member, word));
+                }
+            }
+            Optional<Word> found = answers.values().stream()
+                    .filter(isComplete)
+                    .distinct()
+                    .filter(word -> jury.finds(answers, word::equals, isComplete))
+                    .findFirst();
+            if (found.isPresent() && books.adopt(lock.id(), found.get())) {
+                asking.took(lock.id(), liarsPercent(jury));
+            }
+        }
     }
 
     /** As in a small network of nodes, who believes fewer than its companions needs no more answers than it can get. */
