@@ -314,7 +314,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
                                 "warning: another version built the image \"small\", so the container's settings may be ignored and it needs /bin/sh; run \"omerta machine image make\" and add it again");
             }
             try (ContainerArchive archive = new ContainerArchive(saved)) {
-                ContainerImage image = archive.image();
+                ContainerImage image = archive.image(architecture(store));
                 start = outdated ? ContainerStart.NONE : image.start("");
                 return ContainerImages.rootDisk(store, image, !ignoreConfig, terminal.err()::println);
             } catch (IOException e) {

@@ -304,7 +304,8 @@ public final class Office implements ComputePort, AutoCloseable {
                 order -> new JobFleet(mine, socket, wishes.read(order.machine()).in(order)),
                 setup.log());
         jobs = ofOwner;
-        forOwner.serves(new DeskCommands(mine, landlord, tunnels, ofOwner, this::troubles));
+        forOwner.serves(new LocalApi(
+                socket, mine, ofOwner, new DeskCommands(mine, landlord, tunnels, ofOwner, this::troubles)));
         var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
         unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
     }

@@ -4,7 +4,6 @@ import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ShrinkingJournal;
-import io.omerta.protocol.peer.JournalThinning;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -12,6 +11,9 @@ import java.util.function.Supplier;
 final class JournalCare implements ShrinkingJournal.Listener {
     /** Compacting takes some times as much memory as what is kept is long. */
     private static final int HEAP_PARTS = 8;
+
+    /** A journal of 2 GiB cannot be opened, and only a start drops expired statements from it. */
+    private static final long LONG_BYTES = 768L << 20;
 
     private final Supplier<LivePeer.Self> self;
     private final long bytesMax;
@@ -42,16 +44,13 @@ final class JournalCare implements ShrinkingJournal.Listener {
 
     /** @param heldBytesMax a node that runs does not risk its memory for this */
     private List<byte[]> thinned(FileJournal.Snapshot snapshot, long heldBytesMax) {
-        JournalThinning thinning = self.get().thinning();
-        snapshot.forEach(entry -> {
-            thinning.add(entry);
-            if (thinning.heldBytes() > heldBytesMax) {
+        return self.get().thinning().thinned(snapshot.entries(), heldBytes -> {
+            if (heldBytes > heldBytesMax) {
                 throw new IllegalStateException("more than " + (heldBytesMax >> 20) + " MiB of it are in use at once; "
                         + "restart the node soon, with OMERTA_JAVA_OPTS=-Xmx"
                         + (4 * Runtime.getRuntime().maxMemory() >> 20) + "m");
             }
         });
-        return thinning.entries();
     }
 
     private static void inBackground(Runnable task) {
@@ -63,6 +62,12 @@ final class JournalCare implements ShrinkingJournal.Listener {
     @Override
     public void shortened(long fromBytes, long toBytes) {
         log.info("journal compacted", "from bytes", "" + fromBytes, "to bytes", "" + toBytes);
+        if (toBytes > LONG_BYTES) {
+            log.warn(
+                    "the journal must stay below 2 GiB; restart the node soon to drop expired statements",
+                    "bytes",
+                    "" + toBytes);
+        }
     }
 
     @Override

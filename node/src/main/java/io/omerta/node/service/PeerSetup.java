@@ -6,6 +6,7 @@ import io.omerta.node.identity.Identity;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.recording.Recorder;
+import io.omerta.node.store.FileStatementStore;
 import io.omerta.protocol.money.node.MoneyChoices;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,8 @@ final class PeerSetup {
                 Introductions.of(identity.peerId(), terms, folder.introduced()),
                 config.get(ConfigKey.MACHINES_PRICE),
                 config.get(ConfigKey.PROVEN_MILLIS),
-                new MoneyChoices(config.get(ConfigKey.WITNESSES), config.get(ConfigKey.FORGIVEN_PERCENT)));
+                new MoneyChoices(config.get(ConfigKey.WITNESSES), config.get(ConfigKey.FORGIVEN_PERCENT)),
+                FileStatementStore.in(folder.journal().toAbsolutePath().resolveSibling("")));
     }
 
     /** Starts a recording, and keeps the one before. */

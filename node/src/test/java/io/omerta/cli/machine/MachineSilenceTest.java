@@ -22,9 +22,9 @@ class MachineSilenceTest {
     @Test
     void aSilenceAndItsEndAreSaidOnceEach() throws IOException {
         assertEquals("", news(THERE));
-        assertTrue(news(SILENT).startsWith("the machine a has not answered for 40 s"));
+        assertTrue(news(SILENT).startsWith("the VM a has not answered for 40 s"));
         assertEquals("", news(SILENT));
-        assertEquals("the machine a answers again", news(THERE));
+        assertEquals("the VM a answers again", news(THERE));
         assertEquals("", news(THERE));
     }
 

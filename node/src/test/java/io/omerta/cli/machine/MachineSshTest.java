@@ -19,11 +19,10 @@ class MachineSshTest {
                  {"id": "c", "state": "over", "problem": ""}]
                 """);
         assertEquals(
-                Optional.of("the machine a is gone: the provider has ended the session"),
-                MachineSsh.ending(machines, "a"));
+                Optional.of("the VM a is gone: the provider has ended the session"), MachineSsh.ending(machines, "a"));
         assertEquals(Optional.empty(), MachineSsh.ending(machines, "b"));
         assertEquals(
-                Optional.of("the machine c is gone: its --time is over, or it was released"),
+                Optional.of("the VM c is gone: its --time is over, or it was released"),
                 MachineSsh.ending(machines, "c"));
     }
 }

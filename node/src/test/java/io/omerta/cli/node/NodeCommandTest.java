@@ -328,7 +328,7 @@ class NodeCommandTest {
                 "größe".toCharArray(), NodeIdentityOptions.firstLine(Files.writeString(file, "\uFEFFgröße\r\n")));
         Files.writeString(file, "größe", StandardCharsets.UTF_16);
         assertEquals(3, node("init", temporary.resolve("sealed"), "--passphrase-file", file.toString()));
-        assertTrue(transcript.err().contains("no text in UTF-8"), transcript.err());
+        assertTrue(transcript.err().contains("not UTF-8 text"), transcript.err());
     }
 
     @Test
