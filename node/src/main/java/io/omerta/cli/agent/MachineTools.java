@@ -14,8 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -79,10 +77,10 @@ public final class MachineTools {
                         (arguments, say) -> offers()),
                 new AgentTool(
                         "machine_images",
-                        "Lists the images that a VM can boot. Only the node's owner can add one; \"small\" (BusyBox) is always available.",
+                        "Lists the images that a VM can boot. Only the node's owner can add one. \"small\" is BusyBox.",
                         true,
                         new ToolInput(),
-                        (arguments, say) -> machines.images().toPrettyString()),
+                        (arguments, say) -> images().toPrettyString()),
                 background.offer(new AgentTool(
                         "machine_rent",
                         "Rents a Linux VM and waits until it has booted, which may take minutes. It is deleted with its files when its time is over or you release it. Its provider can read its memory: put no secrets there.",
@@ -130,8 +128,7 @@ public final class MachineTools {
     Wish wish(ToolArguments arguments, long seconds) throws IOException {
         String image = arguments.text("image", DEFAULT_IMAGE);
         if (!image.equals(DEFAULT_IMAGE)) {
-            Set<String> names = new TreeSet<>(machines.images().findValuesAsText("name"));
-            names.add(DEFAULT_IMAGE);
+            List<String> names = images().findValuesAsText("name");
             if (!names.contains(image)) {
                 throw new ToolException("there is no image \"" + image
                         + "\"; use one of these, or ask the node's owner to add it: " + String.join(", ", names));
@@ -145,6 +142,15 @@ public final class MachineTools {
                 credits(arguments, "price_max"),
                 allow,
                 "");
+    }
+
+    /** The default image need not be stored: providers have it. */
+    private JsonNode images() throws IOException {
+        ArrayNode images = (ArrayNode) machines.images();
+        if (!images.findValuesAsText("name").contains(DEFAULT_IMAGE)) {
+            images.addObject().put("name", DEFAULT_IMAGE);
+        }
+        return images;
     }
 
     private String offers() throws IOException {
@@ -175,9 +181,8 @@ public final class MachineTools {
             });
         } catch (RentException e) {
             throw microsPerHour < priceMax && isBelowAllOffers(microsPerHour)
-                    ? new ToolException(
-                            "what you may still spend is " + Amount.text(microsPerHour)
-                                    + " credits an hour for so long a time, and every machine costs more: ask for fewer minutes")
+                    ? new ToolException("what you may still spend is " + Amount.text(microsPerHour)
+                            + " credits an hour for so long a time, and every VM costs more: ask for fewer minutes")
                     : e;
         } finally {
             boolean unused = Thread.interrupted(); // a cancelled call has to ask for the price still
@@ -241,13 +246,13 @@ public final class MachineTools {
                 return machine;
             }
         }
-        throw new ToolException("machine " + id + " is gone already; rent another one");
+        throw new ToolException("VM " + id + " is gone already; rent another one");
     }
 
     /** The machine that is meant, if agents may use it. */
     private String mine(String id) throws IOException {
         if (!spending.machines().contains(id)) {
-            throw new ToolException("you have no machine \"" + id + "\"; machine_list shows those you have");
+            throw new ToolException("you have no VM \"" + id + "\"; machine_list shows those you have");
         }
         return id;
     }
@@ -256,7 +261,7 @@ public final class MachineTools {
     String running(String id) throws IOException {
         String state = entry(mine(id)).path("state").asText();
         if (!state.equals("running")) {
-            throw new ToolException("machine " + id + " has been given back or has ended; rent another one");
+            throw new ToolException("VM " + id + " was released or has ended; rent another one");
         }
         return id;
     }
@@ -264,7 +269,7 @@ public final class MachineTools {
     private String forward(ToolArguments arguments) throws IOException {
         int machinePort = (int) arguments.number("port", 1);
         int port = machines.forward(running(arguments.text("machine")), 0, machinePort);
-        return "127.0.0.1:" + port + " leads to port " + machinePort + " of the machine";
+        return "127.0.0.1:" + port + " leads to port " + machinePort + " of the VM";
     }
 
     private String list() throws IOException {
@@ -283,7 +288,6 @@ public final class MachineTools {
         String id = mine(arguments.text("machine"));
         machines.release(id);
         spending.released(id);
-        return "machine " + id + " is given back; you may still spend " + Amount.text(spending.leftMicros())
-                + " credits";
+        return "VM " + id + " is released; you may still spend " + Amount.text(spending.leftMicros()) + " credits";
     }
 }

@@ -82,11 +82,10 @@ public final class ScenarioTools {
                                 + " The same scenario and seed always give the same result.",
                         false,
                         scenario()
-                                .optionalNumber("replications", 1, 1_000_000, "Runs with other random numbers.")
-                                .optionalNumber("seed", 0, Long.MAX_VALUE, "Beginning of all random numbers.")
+                                .optionalNumber("replications", 1, 1_000_000, "Number of independent replications.")
+                                .optionalNumber("seed", 0, Long.MAX_VALUE, "The random seed.")
                                 .optionalText("variant", "This variant of the scenario alone.")
-                                .optionalNumber(
-                                        "minutes", 1, MINUTES_MAX, "End it after this time; 10 if you say nothing."),
+                                .optionalNumber("minutes", 1, MINUTES_MAX, "End it after this time (default: 10)."),
                         this::run),
                 new AgentTool(
                         "result_read",
@@ -103,7 +102,7 @@ public final class ScenarioTools {
     private static ToolInput scenario() {
         return new ToolInput()
                 .optionalText(
-                        "file", "Path of a shipped scenario, or of one in a folder that your owner has opened to you.")
+                        "file", "Path of a built-in scenario, or of one in a folder that your owner has opened to you.")
                 .optionalText(
                         "text", "The scenario itself, in YAML, instead of a file; it names files by their whole paths.")
                 .optionalTexts("set", "Values to change, such as network.nodes=1000.");

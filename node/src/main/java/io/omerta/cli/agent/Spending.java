@@ -84,7 +84,7 @@ final class Spending {
             if (left == 0 || (rate < 1 && most > 0)) {
                 throw new ToolException("agents may spend " + Amount.text(limitMicros) + " credits in 24 hours, and "
                         + Amount.text(left)
-                        + " are left; release a machine, rent for a shorter time, or ask the owner of this node, who"
+                        + " are left; release a VM, rent for a shorter time, or ask the owner of this node, who"
                         + " sets the limit with --spend");
             }
             entries.put(key, new Entry(nowMillis.getAsLong(), Math.multiplyExact(seconds, 1_000L), rate));

@@ -6,6 +6,7 @@ import io.omerta.node.container.ImageReference;
 import io.omerta.node.container.Registry;
 import io.omerta.node.container.RegistryLogin;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.machine.DefaultImage;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.RootDisk;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Puts container images into a node's store. */
@@ -59,7 +59,8 @@ final class ContainerImages {
             Architecture architecture =
                     store.find(SMALL).map(Image::architecture).orElseGet(Architecture::host);
             Registry.Pinned pinned = new Registry(reference, new RegistryLogin(System.getenv())).resolve(architecture);
-            List<Image.Part> parts = new ArrayList<>(small(store, progress).parts());
+            List<Image.Part> parts = new ArrayList<>(
+                    DefaultImage.obtain(store, architecture, progress).parts());
             parts.add(rootDisk(store, pinned.image(), applyConfig, progress));
             Image image = new Image(parts, architecture);
             store.name(name, image, pinned.image().start(pinned.source()));
@@ -69,21 +70,6 @@ final class ContainerImages {
             String reason = e instanceof IOException trouble ? FileTrouble.describe(trouble) : e.getMessage();
             throw new InvalidInputException(DeskClient.printable("cannot pull " + name + ": " + reason), e);
         }
-    }
-
-    private static Image small(ImageStore store, Consumer<String> progress) throws IOException {
-        if (isSmallOutdated(store)) {
-            throw new IOException(
-                    "it boots with the image \"small\", which another version built; run \"omerta machine image make\" first");
-        }
-        Optional<Image> stored = store.find(SMALL);
-        if (stored.isPresent()) {
-            return stored.get();
-        }
-        progress.accept("building the image \"small\", which provides the kernel");
-        Image made = SmallImage.make(store, progress);
-        store.name(SMALL, made);
-        return made;
     }
 
     static boolean isSmallOutdated(ImageStore store) throws IOException {

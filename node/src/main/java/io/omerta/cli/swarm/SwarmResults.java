@@ -52,7 +52,7 @@ final class SwarmResults {
             try {
                 Files.createDirectories(out);
             } catch (IOException e) {
-                throw new InvalidInputException("--out: " + out + " is no folder, and none can be made there");
+                throw new InvalidInputException("--out: " + out + " is not a folder, and cannot be created");
             }
         }
     }
@@ -91,8 +91,8 @@ final class SwarmResults {
         int machines = view.path("machines").asInt();
         int coming = view.path("machines_coming").asInt();
         progress.update(() -> ends.size() + " of " + view.path("tasks").asInt() + " tasks done, "
-                + view.path("running").asInt() + " begun on "
-                + machines + (machines == 1 ? " machine" : " machines")
+                + view.path("running").asInt() + " running on "
+                + machines + (machines == 1 ? " VM" : " VMs")
                 + (coming == 0 ? "" : ", " + coming + " more on their way")
                 + (waitingFor.isEmpty() ? "" : "; " + waitingFor));
     }
@@ -213,7 +213,7 @@ final class SwarmResults {
         tell(failed, "failed");
         tell(leftOver(), "have files in " + out + " from an earlier job, and none from this one");
         tell(missing, "brought no result");
-        tell(twice, "may have run more than once, since a machine was lost that had begun them");
+        tell(twice, "may have run more than once, since their VM was lost");
         keepPartial(view, missing);
         if (outputs != null) {
             terminal.err().println("output files: " + outputs.resolve("TASK"));

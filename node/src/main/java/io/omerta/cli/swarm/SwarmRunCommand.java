@@ -134,8 +134,8 @@ final class SwarmRunCommand implements Callable<Integer> {
                 .put("away", detached);
         ObjectNode machine = wish.command(desk.folder(), terminal.err()::println);
         if (!machine.path("network").asText().isEmpty()) {
-            throw new InvalidInputException("--network: the machines of a job have a network of their own, and join no"
-                    + " other; leave it out, or rent each machine with \"omerta machine request --network\"");
+            throw new InvalidInputException("--network: the VMs of a job have a network of their own, and join no"
+                    + " other; leave it out, or rent each VM with \"omerta machine request --network\"");
         }
         order.set("machine", machine);
         order.set("plan", plan.toJson());
@@ -200,7 +200,7 @@ final class SwarmRunCommand implements Callable<Integer> {
                 .println(
                         departed
                                 ? "next: omerta swarm results " + id + (out == null ? "" : " --out " + out)
-                                : "the job has ended before its machines had all tasks; what was done is kept: omerta swarm results "
+                                : "the job has ended before its VMs had all tasks; what was done is kept: omerta swarm results "
                                         + id);
         terminal.out().println(id);
         return (departed ? CliExit.HELD : CliExit.INCONCLUSIVE).code();
@@ -218,8 +218,7 @@ final class SwarmRunCommand implements Callable<Integer> {
         try {
             desk.ask(DeskClient.command("swarm_end").put("id", id));
             terminal.err()
-                    .println("ended; its machines are given back, and what was done is kept: omerta swarm results "
-                            + id);
+                    .println("ended; its VMs are released, and finished results are kept: omerta swarm results " + id);
         } catch (NodeRefusedException e) {
             terminal.err().println("the job is not ended: " + e.getMessage() + "\nnext: omerta swarm end " + id);
         }

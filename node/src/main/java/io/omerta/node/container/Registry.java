@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Pulls one image by the OCI distribution specification, with token or basic authentication. */
+/**
+ * Pulls one image by the OCI distribution specification, with token or basic authentication. It does not use the ORAS SDK, which in
+ * version 0.7 follows redirects without limit, rejects challenges without a scope and fails when a private token expires during a pull.
+ */
 public final class Registry {
     private static final String ACCEPTED = String.join(
             ", ",

@@ -24,7 +24,7 @@ public final class DeskClient implements Closeable {
         this.channel = channel;
     }
 
-    /** @throws IOException if no node answers there */
+    /** Connects, or fails with a message that says how to start the node. */
     public static DeskClient open(Path socket) throws IOException {
         try (ShortPath path = new ShortPath(socket)) {
             return new DeskClient(SocketChannel.open(UnixDomainSocketAddress.of(path.get())));
@@ -50,6 +50,7 @@ public final class DeskClient implements Closeable {
                 .put("seconds", wish.seconds())
                 .put("micros_per_hour_max", wish.microsPerHourMax())
                 .put("network", wish.network())
+                .put("architecture", wish.start().architecture())
                 .put("user_data", wish.start().userData());
         ArrayNode from = command.putArray("from");
         wish.from().forEach(provider -> from.add(provider.toHex()));

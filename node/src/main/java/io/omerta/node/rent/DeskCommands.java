@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The owner's commands about machines. */
 final class DeskCommands implements MachineDesk.Handler {
-    private static final String LOST = "there is no machine: its lock still waits for witnesses, or its session was"
+    private static final String LOST = "there is no VM: its lock still waits for witnesses, or its session was"
             + " lost with a backup that was put back; \"omerta node wallet\" shows what it has cost";
 
     private static final int PORT_MAX = 65_535;
@@ -76,6 +76,11 @@ final class DeskCommands implements MachineDesk.Handler {
             }
             case "end_input" -> connections.endInput(request);
             case "ended" -> connections.ended(request);
+            case "fetch_image" -> {
+                tenant.imageChoice()
+                        .fetchSmall(wishes.provider(request.path("provider").asText()), client);
+                yield object();
+            }
             case "rented_out" -> rentedOut();
             default -> swarms.answer(command, request);
         };
@@ -158,6 +163,8 @@ final class DeskCommands implements MachineDesk.Handler {
                 .put("hours", offer.hours())
                 .put("renews", offer.renews())
                 .put("credits_per_hour", Amount.text(offer.microsPerHour()))
+                .put("architecture", offer.architecture().word())
+                .put("price", offer.price().text())
                 .put("confined", offer.confined())
                 .put("accelerator", offer.speed().accelerator())
                 .put("boot_seconds", (offer.speed().bootMillis() + 999) / 1_000)
@@ -217,14 +224,14 @@ final class DeskCommands implements MachineDesk.Handler {
         ObjectNode answer = object();
         ArrayNode machines = answer.putArray("machines");
         if (landlord != null) {
-            landlord.rented().forEach(note -> machines.addObject()
-                    .put("session", note.text("session"))
-                    .put("consumer", note.text("consumer"))
-                    .put("state", note.text("state"))
-                    .put("cpus", note.number("cpus"))
-                    .put("memory_bytes", note.number("memory"))
-                    .put("seconds", note.number("seconds"))
-                    .put("running", note.truth("running")));
+            landlord.hosted().forEach(vm -> machines.addObject()
+                    .put("session", vm.session().toHex())
+                    .put("consumer", vm.consumer().toHex())
+                    .put("state", vm.state())
+                    .put("cpus", vm.size().cpus())
+                    .put("memory_bytes", vm.size().memoryBytes())
+                    .put("seconds", vm.seconds())
+                    .put("running", vm.runs()));
         }
         ArrayNode notGone = answer.putArray("not_gone");
         troubles.get().forEach(notGone::add);

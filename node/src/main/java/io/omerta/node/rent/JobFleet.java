@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,7 @@ final class JobFleet implements Fleet {
     }
 
     private static long price(long microsPerHour, long seconds) {
-        return Credits.price(microsPerHour, Math.max(seconds, Landlord.SECONDS_MIN));
+        return Credits.price(microsPerHour, Math.max(seconds, Offer.SECONDS_MIN));
     }
 
     @Override
@@ -46,9 +47,10 @@ final class JobFleet implements Fleet {
         Wish bounded = Offer.bound(wish, offers);
         List<Offer> suiting =
                 offers.stream().filter(offer -> offer.wouldSuit(bounded)).toList();
-        microsPerHour = suiting.stream().collect(Collectors.toMap(Offer::provider, Offer::microsPerHour));
+        microsPerHour = suiting.stream().collect(Collectors.toMap(Offer::provider, offer -> offer.microsFor(wish)));
         return suiting.stream()
-                .map(offer -> new Place(offer.provider(), offer.free(), price(offer.microsPerHour(), wish.seconds())))
+                .map(offer -> new Place(offer.provider(), offer.free(), price(offer.microsFor(wish), wish.seconds())))
+                .sorted(Comparator.comparingLong(Place::micros))
                 .toList();
     }
 

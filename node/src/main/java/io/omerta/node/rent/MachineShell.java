@@ -73,7 +73,7 @@ public final class MachineShell implements Closeable {
             session.connect(CONNECT_MILLIS);
             return new MachineShell(session);
         } catch (JSchException e) {
-            throw new IOException("the machine does not let its consumer in: " + e.getMessage(), e);
+            throw new IOException("the SSH login to the VM failed: " + e.getMessage(), e);
         }
     }
 
@@ -199,7 +199,7 @@ public final class MachineShell implements Closeable {
     }
 
     private static IOException broken() {
-        return new IOException("the connection to the machine broke, or the command was killed");
+        return new IOException("the connection to the VM broke, or the command was killed");
     }
 
     /** Starts a command and waits for its exit code. */
@@ -220,7 +220,7 @@ public final class MachineShell implements Closeable {
             ended = closes(channel, LINGERING_MILLIS);
             return exitCode;
         } catch (JSchException e) {
-            throw new IOException("the machine does not take commands: " + e.getMessage(), e);
+            throw new IOException("the VM does not take commands: " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -248,8 +248,7 @@ public final class MachineShell implements Closeable {
         String file = "/tmp/.omerta-line-" + UUID.randomUUID();
         InputStream content = new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8));
         if (run("umask 077; cat >" + file, content, OutputStream.nullOutputStream(), output -> {}) != 0) {
-            throw new IOException(
-                    "so long a command is first written to /tmp of the machine, which is full or missing");
+            throw new IOException("so long a command is first written to /tmp of the VM, which is full or missing");
         }
         return "omerta_line=$(cat " + file + ") && rm -f " + file + " && eval \"$omerta_line\"";
     }

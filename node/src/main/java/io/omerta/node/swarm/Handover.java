@@ -74,7 +74,7 @@ final class Handover {
             } else if (goOn.add(machine.id())) {
                 patientUntil = Long.MAX_VALUE;
                 if (needNode.contains(machine.id())) {
-                    say.accept("the machine " + machine.id() + " now goes on without this node");
+                    say.accept("the VM " + machine.id() + " now goes on without this node");
                 }
             }
         }
@@ -83,8 +83,8 @@ final class Handover {
 
     private void warn(Fleet.Machine machine, String why) {
         if (!needNode.contains(machine.id())) {
-            say.accept("keep this node running and connected: " + why + ", so without it the machine " + machine.id()
-                    + " stands still within a minute, and is deleted after ten minutes plus the time that it has run");
+            say.accept("keep this node running and connected: " + why + ", so without it the VM " + machine.id()
+                    + " pauses within a minute, and is deleted after ten minutes plus the time that it has run");
             needNode.add(machine.id());
         }
     }

@@ -220,9 +220,9 @@ public final class Job implements AutoCloseable {
             }
         }
         for (Fleet.Machine machine : present) {
-            tell("going on with the machine " + machine.id());
+            tell("resuming with the VM " + machine.id());
             add(machine);
-            run(() -> work(machine), "swarm machine " + machine.id());
+            run(() -> work(machine), "swarm VM " + machine.id());
         }
     }
 
@@ -281,7 +281,7 @@ public final class Job implements AutoCloseable {
                 Fleet.Place place = providers.best(places, Math.max(0, free), renting, present());
                 if (place == null) {
                     if (providers.best(places, Long.MAX_VALUE, renting, present()) != null) {
-                        waitingFor = "another machine may cost more than is left of the sum that was set, since all"
+                        waitingFor = "another VM may cost more than is left of the spending limit, since all"
                                 + " of its --time counts";
                         endIfPenniless();
                     }
@@ -325,7 +325,7 @@ public final class Job implements AutoCloseable {
         try {
             machine = fleet.rent(place.provider(), line -> {
                 if (!needsMore()) {
-                    throw new UncheckedIOException(new IOException("nobody wants it any more"));
+                    throw new UncheckedIOException(new IOException("it is no longer needed"));
                 }
                 step = name + ": " + line;
             });
@@ -334,7 +334,7 @@ public final class Job implements AutoCloseable {
                 renting.remove(place);
                 if (needsMore()) {
                     providers.notRented(place.provider(), e);
-                    tell(name + ": no machine: " + e.getMessage());
+                    tell(name + ": no VM: " + e.getMessage());
                 }
             }
             return;
@@ -346,7 +346,7 @@ public final class Job implements AutoCloseable {
                 add(machine);
             }
         }
-        tell(name + ": the machine " + machine.id() + " is there");
+        tell(name + ": the VM " + machine.id() + " is ready");
         work(machine);
     }
 
@@ -355,7 +355,7 @@ public final class Job implements AutoCloseable {
         try {
             new Worker(this, shared, machine).work();
         } catch (IOException e) {
-            tell("what is done cannot be written down: " + e.getMessage());
+            tell("the job's progress cannot be saved: " + e.getMessage());
         } finally {
             if (!closed) {
                 machine.release();
@@ -375,10 +375,10 @@ public final class Job implements AutoCloseable {
 
     private void lose(String machine, String why) throws IOException {
         List<Attempt> begun = book.lost(machine);
-        tell("the machine " + machine + " is lost: " + why
+        tell("the VM " + machine + " is lost: " + why
                 + (begun.isEmpty()
                         ? ""
-                        : "; begun again elsewhere: task "
+                        : "; restarting elsewhere: task "
                                 + String.join(
                                         ", ",
                                         begun.stream()

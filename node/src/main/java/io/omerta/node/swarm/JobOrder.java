@@ -43,7 +43,7 @@ public record JobOrder(
 
     public JobOrder {
         require(count >= 1 && count <= COUNT_MAX, "a job has 1 to " + COUNT_MAX + " tasks");
-        require(machines >= 1 && machines <= MACHINES_MAX, "a job has 1 to " + MACHINES_MAX + " machines at once");
+        require(machines >= 1 && machines <= MACHINES_MAX, "a job has 1 to " + MACHINES_MAX + " VMs at once");
         require(tries >= 1 && tries <= TRIES_MAX, "a task is tried 1 to " + TRIES_MAX + " times");
         require(!command.isBlank(), "a job needs a command");
         require(
@@ -116,7 +116,7 @@ public record JobOrder(
                     json.path("since_millis").asLong(),
                     TaskPlan.of(json.path("plan")));
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + ": this is no job: " + e.getMessage(), e);
+            throw new IOException(file + ": not a valid job: " + e.getMessage(), e);
         }
     }
 }

@@ -41,14 +41,14 @@ final class ProviderChoice {
     /** Why no place is taken, apart from the spending limit. */
     String whyNone(List<Fleet.Place> places) {
         if (places.isEmpty()) {
-            return "nobody who can be reached offers machines that suit";
+            return "no reachable peer offers suitable VMs";
         }
         if (!lackOfMoney.isEmpty()) {
             return "waiting for money: " + lackOfMoney;
         }
         return places.stream().anyMatch(place -> place.free() > 0 && isAvoided(place.provider()))
-                ? "a provider whose machine was lost is asked again in a while"
-                : "all machines that suit are taken";
+                ? "a provider whose VM was lost is asked again in a while"
+                : "all suitable VMs are taken";
     }
 
     void rented() {

@@ -47,7 +47,7 @@ final class Silences {
         askAt = tick + ASK_TICKS;
         if (fleet.places().isEmpty()) {
             if (tick >= patientUntil) {
-                say.accept("no provider can be reached; machines that do not answer are waited for");
+                say.accept("no provider can be reached; waiting for the silent VMs");
             }
             patientUntil = tick + RETURN_TICKS;
         } else if (tick >= patientUntil) {

@@ -221,14 +221,13 @@ final class TaskScript {
         ByteArrayOutputStream header = new ByteArrayOutputStream();
         for (int octet = output.read(); octet != '\n'; octet = output.read()) {
             if (octet < 0 || header.size() > HEADER_BYTES_MAX) {
-                throw new IOException("the machine does not say what came of task " + task);
+                throw new IOException("the VM does not report the result of task " + task);
             }
             header.write(octet);
         }
         String[] words = header.toString(StandardCharsets.UTF_8).strip().split(" +", -1);
         if (List.of(words).equals(List.of(MARK, REMOVED))) {
-            throw new IOException(
-                    "task " + task + " has removed what it wrote: leave /tmp/.omerta-* on its machine alone");
+            throw new IOException("task " + task + " has removed what it wrote: leave /tmp/.omerta-* on its VM alone");
         }
         if (List.of(words).equals(List.of(MARK, KILLED))) {
             throw new IOException(
@@ -246,8 +245,7 @@ final class TaskScript {
             errBytes = Long.parseLong(words[3]);
         } catch (NumberFormatException e) {
             throw new IOException(
-                    "the machine could not write down what came of task " + task
-                            + ": its disk, which is its memory, may be full",
+                    "the VM could not save the result of task " + task + ": its disk, which is its memory, may be full",
                     e);
         }
         long spare = JobFolder.spareBytes(folder);
@@ -268,7 +266,7 @@ final class TaskScript {
             for (long left = bytes; left > 0; ) {
                 int length = from.read(piece, 0, (int) Math.min(left, piece.length));
                 if (length < 0) {
-                    throw new IOException("the connection to the machine broke");
+                    throw new IOException("the connection to the VM broke");
                 }
                 try {
                     to.write(piece, 0, length);

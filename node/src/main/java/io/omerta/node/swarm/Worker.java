@@ -77,7 +77,7 @@ final class Worker {
         while (job.wants(machine)) {
             String why = shared.silences().trouble(machine);
             if (!why.isEmpty() || failures >= Job.FAILURES_MAX) {
-                lose(attempt, why.isEmpty() ? "it does not do what it is told" : why);
+                lose(attempt, why.isEmpty() ? "its commands keep failing" : why);
                 return false;
             }
             try {
@@ -93,7 +93,7 @@ final class Worker {
                 job.tell(String.valueOf(e.getMessage()));
                 job.end();
             } catch (TaskScript.KeepingException e) {
-                job.tell("results cannot be kept, and wait on their machine: " + e.getMessage());
+                job.tell("results cannot be kept, and wait on their VM: " + e.getMessage());
                 if (!job.pause(10 * AGAIN_MILLIS)) {
                     return false;
                 }
@@ -102,7 +102,7 @@ final class Worker {
                         && !machine.isSilent()
                         && shared.silences().trouble(machine).isEmpty()) {
                     failures++;
-                    job.tell("machine " + machine.id() + ": " + e.getMessage());
+                    job.tell("VM " + machine.id() + ": " + e.getMessage());
                 }
                 if (!job.pause(AGAIN_MILLIS)) {
                     return false;

@@ -104,9 +104,9 @@ class MachineToolsTest {
         assertEquals(id, mine.get(0).path("id").asText());
         ToolException refused =
                 assertThrows(ToolException.class, () -> call("machine_release", Map.of("machine", own)));
-        assertEquals("you have no machine \"" + own + "\"; machine_list shows those you have", refused.getMessage());
+        assertEquals("you have no VM \"" + own + "\"; machine_list shows those you have", refused.getMessage());
         assertTrue(node.has(own));
-        assertTrue(call("machine_release", Map.of("machine", id)).startsWith("machine " + id + " is given back"));
+        assertTrue(call("machine_release", Map.of("machine", id)).startsWith("VM " + id + " is released"));
         assertFalse(node.has(id));
     }
 
@@ -196,7 +196,6 @@ class MachineToolsTest {
                 .path("handle")
                 .asText();
         assertRefused("no offers", "machine_output", Map.of("handle", handle, "wait_seconds", 60));
-        assertRefused(
-                "you have no machine", "machine_kill", Map.of("handle", node.rentedByHand() + "-" + "0".repeat(16)));
+        assertRefused("you have no VM", "machine_kill", Map.of("handle", node.rentedByHand() + "-" + "0".repeat(16)));
     }
 }

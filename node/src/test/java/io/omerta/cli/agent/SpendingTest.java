@@ -49,7 +49,7 @@ class SpendingTest {
         assertEquals(2 * Credits.MICROS, spending.reserve("b", 2 * HOUR_SECONDS, Long.MAX_VALUE));
         ToolException none = assertThrows(ToolException.class, () -> spending.reserve("c", 1, Long.MAX_VALUE));
         assertEquals(
-                "agents may spend 10 credits in 24 hours, and 0 are left; release a machine, rent for a shorter time, or ask the"
+                "agents may spend 10 credits in 24 hours, and 0 are left; release a VM, rent for a shorter time, or ask the"
                         + " owner of this node, who sets the limit with --spend",
                 none.getMessage());
     }

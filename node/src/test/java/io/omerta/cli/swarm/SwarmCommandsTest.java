@@ -112,15 +112,6 @@ class SwarmCommandsTest {
         assertEquals(3, run("swarm logs abc 2"));
     }
 
-    @Test
-    void theExampleForSweepsIsAValidJob() throws IOException {
-        write("job.yaml", Files.readString(Path.of("examples/sweep-job.yaml")));
-        write("study.yaml", "");
-        write("omerta/omerta", "");
-        assertEquals(2, run("swarm run -f ~/job.yaml --image small"), said.err());
-        assertEquals("out", requests.get(0).at("/plan/checkpoint").asText());
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

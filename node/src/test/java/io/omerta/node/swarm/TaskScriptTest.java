@@ -42,8 +42,7 @@ class TaskScriptTest {
     @Test
     void nothingStaysOfResultsThatBreakOff() {
         assertEquals(
-                "the connection to the machine broke",
-                refusal("omerta 0 9 0\nabc").getMessage());
+                "the connection to the VM broke", refusal("omerta 0 9 0\nabc").getMessage());
     }
 
     /** Runs a script with this computer's shell, and a folder of the test in place of /tmp. */
@@ -72,7 +71,7 @@ class TaskScriptTest {
                 run(TaskScriptTrial.of("a", "sleep 2; rm -r /tmp/.omerta-a").result(FIRST));
 
         assertEquals(
-                "task 7 has removed what it wrote: leave /tmp/.omerta-* on its machine alone",
+                "task 7 has removed what it wrote: leave /tmp/.omerta-* on its VM alone",
                 refusal(said).getMessage());
     }
 
