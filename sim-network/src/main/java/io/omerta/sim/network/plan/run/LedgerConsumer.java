@@ -109,7 +109,8 @@ final class LedgerConsumer {
         boolean givesUp = billable - seenSeconds > MINUTE + seenSeconds * MoneyChoices.DEFAULT.forgivenPercent() / 100;
         if (givesUp || countSeconds >= hosting.seconds) {
             node.call("settle_ahead", lock.id(), new Value.Int(Math.max(0, price(signedSeconds) - price(seenSeconds))));
-            hosting.keep(writer.receipt(lock.id(), price(givesUp ? signedSeconds : Math.max(signedSeconds, billable))));
+            hosting.keep(writer.receipt(
+                    lock.id(), price(givesUp || seenSeconds == 0 ? signedSeconds : Math.max(signedSeconds, billable))));
             hosting.stop();
         } else {
             probeLater(lock);
