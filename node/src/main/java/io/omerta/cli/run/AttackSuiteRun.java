@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the attacks of a folder: a line for each as soon as it is known, and a report of all. */
@@ -48,6 +49,7 @@ final class AttackSuiteRun {
     private final Path folder;
     private final List<String> only;
     private final @Nullable Path baseline;
+    private List<Entry> retired = List.of();
 
     /**
      * @param only identifiers of the attacks that are wanted; empty for all
@@ -76,9 +78,7 @@ final class AttackSuiteRun {
         if (part != null) {
             return part;
         }
-        if (!series.runOptions().json()) {
-            all.stream().filter(entry -> !entries.contains(entry)).forEach(this::printRetired);
-        }
+        retired = all.stream().filter(entry -> !entries.contains(entry)).toList();
         try (Interruption interruption = new Interruption(series.terminal())) {
             return run(entries, before, interruption.token());
         }
@@ -89,13 +89,6 @@ final class AttackSuiteRun {
         List<Entry> current =
                 all.stream().filter(entry -> !entry.attack().isRetired()).toList();
         return only.isEmpty() && !current.isEmpty() ? current : all;
-    }
-
-    private void printRetired(Entry entry) {
-        series.terminal()
-                .out()
-                .println(entry.attack().id() + "  retired: "
-                        + entry.attack().retired().replaceAll("\\s+", " "));
     }
 
     private CliExit run(List<Entry> entries, @Nullable AttackRecord before, CancellationToken cancellation)
@@ -186,6 +179,7 @@ final class AttackSuiteRun {
         RunResult result = AttackSuite.of(
                 suite,
                 attacks,
+                retired,
                 totals,
                 comparison,
                 directory.draft(),
@@ -204,6 +198,10 @@ final class AttackSuiteRun {
         Terminal.Channel out = series.terminal().out();
         comparison.lines().forEach(out::println);
         out.println("");
+        if (!retired.isEmpty()) {
+            out.println("retired and not run (the report says why): "
+                    + retired.stream().map(entry -> entry.attack().id()).collect(Collectors.joining(", ")));
+        }
         out.println(summary(result, attacks.size(), suite.files().size()));
         String coverage = AttackSuite.coverage(attacks);
         if (!coverage.isEmpty()) {

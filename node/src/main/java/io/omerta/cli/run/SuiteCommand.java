@@ -4,6 +4,8 @@ import io.omerta.cli.process.Interruption;
 import io.omerta.cli.run.ScenarioSeries.Item;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.load.AttackFolder;
+import io.omerta.scenarios.load.ProtocolFileOverride;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -60,8 +62,18 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
                     "Change a value in every scenario that is run, or add to a list: KEY+=VALUE; may be repeated.")
     private List<String> changes = new ArrayList<>();
 
-    @Option(names = "--only", paramLabel = "ID", split = ",", description = "Run only these attacks, such as S30,S31.")
+    @Option(
+            names = "--only",
+            paramLabel = "ID",
+            split = ",",
+            description = "Run only these attacks, such as S30,S31, or a whole series, such as P.")
     private List<String> only = new ArrayList<>();
+
+    @Option(
+            names = "--protocol",
+            paramLabel = "FILE",
+            description = "Run the full-node attacks against this changed .omt file of protocol v2; may be repeated.")
+    private List<Path> protocols = new ArrayList<>();
 
     @Option(
             names = "--baseline",
@@ -90,14 +102,18 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
                 studyOptions.build());
         if (Files.notExists(path)) {
             throw new InvalidInputException(
-                    "there is no folder or suite file " + path + "; the shipped attacks are in scenarios/attacks");
+                    "there is no folder or suite file " + path + "; the built-in attacks are in scenarios/attacks");
         }
         if (Files.isDirectory(path)) {
-            return new AttackSuiteRun(series, path, only, baseline).call().code();
+            return new AttackSuiteRun(
+                            series, path, protocols.isEmpty() ? only : AttackFolder.onFullNodes(path, only), baseline)
+                    .call()
+                    .code();
         }
-        if (!only.isEmpty() || baseline != null) {
-            throw new InvalidInputException((only.isEmpty() ? "--baseline" : "--only")
-                    + " is for a folder of attacks, and " + path + " is none");
+        if (!only.isEmpty() || baseline != null || !protocols.isEmpty()) {
+            throw new InvalidInputException(
+                    (!only.isEmpty() ? "--only" : baseline != null ? "--baseline" : "--protocol")
+                            + " is for a folder of attacks, and " + path + " is none");
         }
         Suite suite = SuiteLoader.load(path);
         List<Item> items = items(suite, series);
@@ -135,6 +151,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
 
     private List<String> overrides() {
         List<String> overrides = new ArrayList<>(changes);
+        protocols.forEach(file -> overrides.add(ProtocolFileOverride.of(file)));
         if (replications != null) {
             overrides.add("replications=" + replications);
         }

@@ -35,13 +35,6 @@ public final class AttackFolder {
             return scenario.subject() instanceof Subject.Economy ? "economy" : "messages";
         }
 
-        /** Whether it is meant by an identifier: "A1" means "A1b" and "A1-apart" too, but not "A10". */
-        boolean isMeantBy(String id) {
-            return !id.isEmpty()
-                    && attack.id().startsWith(id)
-                    && attack.id().substring(id.length()).matches("|[^0-9].*");
-        }
-
         /** Identifier and level, which together name the attack in a suite. */
         public String key() {
             return attack.id() + " " + level();
@@ -64,10 +57,16 @@ public final class AttackFolder {
     public static List<Entry> load(Path folder, List<String> overrides, List<String> only, Consumer<Path> reading) {
         List<Entry> entries = new ArrayList<>();
         Map<String, Path> known = new LinkedHashMap<>();
+        Set<String> ids = new LinkedHashSet<>();
         for (Path file : files(folder)) {
+            // A file without an id is loaded for its error.
+            String id = only.isEmpty() ? "" : AttackHeading.of(file).id();
+            ids.add(id);
+            if (!id.isEmpty() && only.stream().noneMatch(wanted -> selects(wanted, id))) {
+                continue;
+            }
             reading.accept(file);
-            // Overrides need not fit the attacks that are left out.
-            Entry entry = load(file, only.isEmpty() ? overrides : List.of());
+            Entry entry = load(file, overrides);
             Path same = known.putIfAbsent(entry.key(), file);
             if (same != null) {
                 throw new InvalidInputException(same + " and " + file + " are both the attack "
@@ -76,17 +75,46 @@ public final class AttackFolder {
             }
             entries.add(entry);
         }
-        Set<String> ids = new LinkedHashSet<>();
-        entries.forEach(entry -> ids.add(entry.attack().id()));
-        for (String id : only) {
-            if (entries.stream().noneMatch(entry -> entry.isMeantBy(id))) {
+        for (String wanted : only) {
+            if (ids.stream().noneMatch(id -> selects(wanted, id))) {
                 throw new InvalidInputException(
-                        folder + " has no attack \"" + id + "\"; " + NearestMatch.hint(id, ids));
+                        folder + " has no attack \"" + wanted + "\"; " + NearestMatch.hint(wanted, ids));
             }
         }
-        return entries.stream()
-                .filter(entry -> only.isEmpty() || only.stream().anyMatch(entry::isMeantBy))
-                .map(entry -> only.isEmpty() || overrides.isEmpty() ? entry : load(entry.file(), overrides))
+        return List.copyOf(entries);
+    }
+
+    /** "A1" selects "A1b" and "A1-apart" too, but not "A10". "A" selects them all. */
+    private static boolean selects(String wanted, String id) {
+        return !wanted.isEmpty()
+                && id.startsWith(wanted)
+                && (wanted.length() == 1 || id.substring(wanted.length()).matches("|[^0-9].*"));
+    }
+
+    /**
+     * The ids of the attacks that run the protocol files of v2 and are not retired.
+     *
+     * @param only as for {@link #load(Path, List, List)}
+     * @throws InvalidInputException if there is none
+     */
+    public static List<String> onFullNodes(Path folder, List<String> only) {
+        List<String> ids = files(folder).stream()
+                .map(AttackHeading::of)
+                .filter(AttackHeading::runsFullNodes)
+                .map(AttackHeading::id)
+                .toList();
+        for (String wanted : only) {
+            if (ids.stream().noneMatch(id -> selects(wanted, id))) {
+                throw new InvalidInputException(folder + " has no attack \"" + wanted + "\" that runs protocol files; "
+                        + NearestMatch.hint(wanted, ids));
+            }
+        }
+        if (ids.isEmpty()) {
+            throw new InvalidInputException(
+                    folder + " has no attack that runs the protocol files of v2; try scenarios/attacks");
+        }
+        return ids.stream()
+                .filter(id -> only.isEmpty() || only.stream().anyMatch(wanted -> selects(wanted, id)))
                 .toList();
     }
 

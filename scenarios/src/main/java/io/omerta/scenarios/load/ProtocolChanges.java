@@ -51,7 +51,7 @@ final class ProtocolChanges {
             ShippedTransactions.WITNESS_HEALTH);
 
     private static final int LONGEST_TEXT = 10_000;
-    private static final int LONGEST_FILE = 1 << 20;
+    static final int LONGEST_FILE = 1 << 20;
 
     private static final Map<List<Change>, Changed> CHECKED = Collections.synchronizedMap(new RecentlyUsed<>(8));
 

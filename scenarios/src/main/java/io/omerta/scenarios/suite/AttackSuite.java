@@ -1,6 +1,7 @@
 package io.omerta.scenarios.suite;
 
 import io.omerta.reports.text.Sentence;
+import io.omerta.scenarios.load.AttackFolder;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.AttackTrial;
 import io.omerta.scenarios.run.CoverageTable;
@@ -51,6 +52,19 @@ public final class AttackSuite {
             Path directory,
             List<String> arguments,
             String replayCommand) {
+        return of(suite, attacks, List.of(), totals, comparison, directory, arguments, replayCommand);
+    }
+
+    /** The same, with a table of the retired attacks that were not run. */
+    public static RunResult of(
+            Suite suite,
+            List<Attacked> attacks,
+            List<AttackFolder.Entry> retired,
+            Totals totals,
+            BaselineComparison comparison,
+            Path directory,
+            List<String> arguments,
+            String replayCommand) {
         List<AttackResult> results = attacks.stream().map(Attacked::result).toList();
         List<Member> members = attacks.stream().map(Attacked::member).toList();
         boolean complete =
@@ -64,6 +78,18 @@ public final class AttackSuite {
         tables.addAll(defences.tables());
         tables.addAll(AttackMeasures.tables(results));
         tables.addAll(CoverageTable.of(SuiteReport.coverage(members)));
+        if (!retired.isEmpty()) {
+            tables.add(new Table(
+                    "retired",
+                    "Retired attacks",
+                    "These do not apply to protocol v2 and were not run; --only runs them.",
+                    List.of("attack", "reason"),
+                    retired.stream()
+                            .map(entry -> List.of(
+                                    entry.attack().id() + " " + entry.scenario().title(),
+                                    entry.attack().retired().strip().replaceAll("\\s+", " ")))
+                            .toList()));
+        }
         List<Chart> charts = new ArrayList<>(defences.charts());
         charts.addAll(AttackMeasures.charts(results));
         return new RunResult(

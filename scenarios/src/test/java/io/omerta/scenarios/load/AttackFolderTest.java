@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,17 @@ class AttackFolderTest {
 
         assertEquals(List.of("A1", "A1b"), ids("A1"));
         assertEquals(List.of("A1b"), ids("A1b"));
+    }
+
+    @Test
+    void onlyTheSelectedSeriesIsLoadedAndEachFileOnce() throws IOException {
+        write("a.yaml", "A1");
+        write("b.yaml", "P10");
+        List<Path> loaded = new ArrayList<>();
+
+        AttackFolder.load(folder, List.of("replications=1"), List.of("P"), loaded::add);
+
+        assertEquals(List.of(folder.resolve("b.yaml")), loaded);
     }
 
     private void write(String file, String id) throws IOException {

@@ -1,0 +1,39 @@
+package io.omerta.scenarios.load;
+
+import io.omerta.scenarios.load.yaml.TextFile;
+import io.omerta.scenarios.load.yaml.YamlReader;
+import io.omerta.sim.schema.text.Problems;
+import io.omerta.sim.schema.text.Source;
+import io.omerta.sim.schema.text.YamlNode;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a suite needs to select an attack, read without loading its scenario.
+ *
+ * @param id empty if the file has none or cannot be read
+ * @param runsFullNodes whether it runs the protocol files of v2 and is not retired
+ */
+record AttackHeading(String id, boolean runsFullNodes) {
+    static AttackHeading of(Path file) {
+        YamlNode root;
+        try {
+            String text =
+                    TextFile.read(file, "scenario file", TextFile.LONGEST_YAML).text();
+            root = YamlReader.read(Source.file(file.toString(), text), text, "scenario", new Problems());
+        } catch (TextFile.Unreadable e) {
+            root = null;
+        }
+        String type = text(root, "workload.type");
+        String version = text(root, "workload.version");
+        boolean isVersion2 = (version.isEmpty() ? text(root, "schema_version") : version).equals("2");
+        return new AttackHeading(
+                text(root, "attack.id"),
+                text(root, "attack.retired").isEmpty()
+                        && (type.equals("plan") || (type.equals("sessions") && isVersion2)));
+    }
+
+    private static String text(@Nullable YamlNode root, String key) {
+        return root != null && Place.of(key).in(root) instanceof YamlNode.Scalar scalar ? scalar.text() : "";
+    }
+}
