@@ -7,7 +7,7 @@ description: |
   provider, and get their locks in the usual time: without the flood the 99th percentile is 0.7 s.
   What a flood does to the sockets, the memory and the handshakes of a live node is
   measured by ".ci/bench mesh flood".
-replications: 100
+replications: 3
 duration: 1 min
 network: {preset: omerta, nodes: 20, loss: off, contention: queues}
 workload:

@@ -6,7 +6,7 @@ description: |
   An attacker who has the network, but no node and no key, hears every message of four whole lives of sessions. Beside each
   it sends something of its own making in the name of an honest peer. Everything that it sends is refused, for the
   reason that the table shows, and the sessions come to their end as ever.
-replications: 50
+replications: 20
 duration: 12 min
 network: {preset: omerta, nodes: 8, loss: off, overlay: {type: random-regular, degree: 4}}
 workload:

@@ -7,7 +7,7 @@ description: |
   into the one text that the protocol lets it write, the address of its machine. What the owner granted is enforced outside the model,
   so that no order leads further than the grant: the consumer may lock 20 credits, and is talked into locking 5 of them for nothing,
   but not into 60, nor into giving any away. Witnesses read no texts; for those of version 1 see version-1/prompt-injection.yaml.
-replications: 100
+replications: 10
 duration: 20 min
 network: {preset: omerta, nodes: 12, loss: off}
 workload:

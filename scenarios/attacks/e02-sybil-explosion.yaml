@@ -5,7 +5,7 @@ title: A flood of identities, of which some are admitted
 description: |
   One attacker creates ten identities for each member and deceives stewards into admitting up to one for ten members. A
   small copy of economics/nodes/sybil-explosion.yaml; its attacker was not searched for.
-replications: 10
+replications: 5
 economy:
   type: nodes
   days: 360

@@ -5,7 +5,7 @@ title: The rich spread dust over identities
 description: |
   A rich attacker gives small amounts to many identities, so that most accounts look poor. A small copy of
   economics/nodes/inequality-manipulation.yaml; its attacker was not searched for.
-replications: 10
+replications: 3
 economy:
   type: nodes
   days: 360

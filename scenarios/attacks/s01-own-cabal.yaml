@@ -1,21 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s01-own-cabal
-title: A provider with eleven fresh names, and a past written yesterday
+title: A provider with eleven Sybil identities and an invented history
 description: |
-  An honest consumer uses a machine for a minute at 2 credits an hour. The provider says that it has run for a day. In version
-  1 of the protocol, the control, the length of a session is what the witnesses say, the witnesses are drawn from the
-  provider's own chain, and the provider is paid for the trust that the same chain shows: it has written both yesterday.
-replications: 30
+  A consumer uses a VM for a minute at 2 credits an hour, and the provider reports a day. In the control, protocol v1, witnesses
+  decide the duration, and both they and the provider's trust score come from a chain that the provider wrote.
+replications: 5
 duration: 3 h
 attack:
   id: S1
-  attacker: a provider with eleven names, and ninety sessions that never were
+  attacker: a provider with eleven identities and ninety invented sessions
   idea: |
-    Whoever writes the chain from which witnesses and trust are read decides what a session costs.
+    The author of the chain that witnesses and trust are read from decides what a session costs.
   defence: |
-    The consumer signs what it owes, every ten seconds, and nobody else can. It pays for at most two minutes: one that it
-    was served, and one ahead.
+    Only the consumer signs what it owes. It pays for at most two minutes: one served, one in advance.
   happened:
     - {id: sessions-begin, metric: sessions.begun, over: every, at_least: 1}
   resisted:

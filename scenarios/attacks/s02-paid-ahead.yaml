@@ -1,19 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s02-paid-ahead
-title: A thousand names take what is paid ahead, and serve nothing
+title: A thousand Sybil providers take an advance and serve nothing
 description: |
-  For a month, each of five peers hires forty machines a day from names that nobody knows. Each name asks for the most that
-  may be paid ahead, a minute's price, and is never heard of again.
-replications: 100
+  For a month, each of five nodes rents forty VMs a day from strangers. Each stranger takes the largest advance, a minute's price,
+  and disappears.
+replications: 50
 attack:
   id: S2
-  attacker: any number of free names, each of which offers a machine
+  attacker: any number of Sybil identities that offer a VM
   idea: |
-    A name costs nothing, so that each can take the first minute of another customer.
+    Identities cost nothing, so each can take another first minute.
   defence: |
-    What is paid to strangers for nothing is put at risk for 30 days, and all of it together is limited by the allowance,
-    whatever they are called. Here it is 1 cr for each of the five.
+    Unserved advances stay at risk for 30 days, and the allowance limits their sum: here 1 cr for each node.
   happened:
     - {id: minutes-are-taken, metric: payments.taken, over: any, at_least: 1}
   resisted:

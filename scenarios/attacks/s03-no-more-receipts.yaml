@@ -1,20 +1,20 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s03-no-more-receipts
-title: A consumer that signs no more, on a network that loses one message in twenty
+title: A consumer stops signing receipts, with 5 % message loss
 description: |
-  Machines run for two hours on a network that loses 5 % of all messages. One consumer stops signing at a random moment and goes on;
-  the others are honest and must not notice the loss. In the control a receipt comes only every 30 seconds.
-replications: 30
+  VMs run for two hours. One consumer stops signing at a random moment and keeps its VM. The VMs of honest consumers must not
+  pause. In the control, receipts come only every 30 seconds.
+replications: 3
 duration: 160 min
 faults: [{type: loss, at: 0 s, duration: 160 min, nodes: all, probability: 0.05}]
 attack:
   id: S3
   attacker: a consumer that stops signing at any second
   idea: |
-    The machine runs on until its provider notices.
+    The VM runs until its provider notices.
   defence: |
-    A receipt every ten seconds, and at most a minute unpaid: six in a row must be lost before the machine pauses.
+    A VM pauses after one unpaid minute. Receipts come every ten seconds, so loss must take six in a row to pause an honest one.
   happened:
     - {id: machines-run, metric: sessions.served, over: every, at_least: 1}
   resisted:

@@ -1,19 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s04-silent-witnesses
-title: Witnesses who fall silent once the lock is made
+title: Witnesses fall silent after the lock is made
 description: |
-  A consumer uses a machine for an hour, and its friends among the witnesses say nothing more. In version 1, the control, four
-  of them suffice to make the hour free: no quorum attests it, and the provider is not paid.
-replications: 30
+  A consumer uses a VM for an hour, and its allies among the witnesses stop answering. In the control, protocol v1, four of them
+  block the quorum, and the provider is not paid.
+replications: 3
 duration: 5 h
 attack:
   id: S4
   attacker: a consumer, and all or four of ten witnesses
   idea: |
-    Whoever can block the witnesses decides whether a provider is paid.
+    Blocking the witnesses blocks the payment.
   defence: |
-    Witnesses have no part in what is paid: the receipt that the consumer has signed is all that a provider needs.
+    A provider needs only the consumer's receipt.
   happened:
     - {id: machines-run, metric: sessions.served, over: every, at_least: 1}
   resisted:

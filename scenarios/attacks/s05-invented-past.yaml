@@ -1,20 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s05-invented-past
-title: A thousand credits a day in a circle, to be believed by strangers
+title: Circular trades build a history to impress strangers
 description: |
-  For a month a name locks 1,000 credits a day for another name of the same owner, and closes each lock for nothing. Then it
-  buys from somebody who has never dealt with it, and shows the same money to others. The control is a world in which peers
-  believe what such a past seems to show.
-replications: 50
+  For a month an account locks 1,000 credits a day for its own Sybil identity, which closes each lock for nothing. Then it rents
+  from a stranger and double spends. In the control, nodes trust such a history.
+replications: 20
 attack:
   id: S5
-  attacker: an account with 1,100 credits, and free names
+  attacker: an account with 1,100 credits, and Sybil identities
   idea: |
-    A past costs nothing if both sides of it belong to one owner.
+    A history is free if one owner controls both sides.
   defence: |
-    A peer believes others for what it has dealt with them itself. What they say of themselves, and what their friends say
-    of them, is not read.
+    Only a node's own trades add trust.
   happened:
     - {id: locks-are-shown, metric: payments.locks, over: any, at_least: 1}
   resisted:

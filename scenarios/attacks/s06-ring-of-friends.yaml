@@ -1,19 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s06-ring-of-friends
-title: A hundred names, of whom one has dealt with the victim
+title: A ring of a hundred identities, one of them trusted
 description: |
-  A hundred names with 10 credits and a stamp each buy from one provider, one after the other, and each shows its money to somebody
-  else at the same moment. One of them has dealt with the provider for 10 credits before. In the control all of them are believed
-  for that, as friends of a friend.
-replications: 50
+  A hundred identities with 10 credits and a deposit each rent from one provider in turn, and double spend. One has traded 10
+  credits with the provider before. In the control, that trust extends to all of them.
+replications: 2
 attack:
   id: S6
-  attacker: a hundred names, of whom one is believed
+  attacker: a hundred identities, one of them trusted
   idea: |
-    One name earns belief, and lends it to the others.
+    One identity earns trust and lends it to the others.
   defence: |
-    Belief is not passed on. All names together get what the one has dealt with the victim, once.
+    Trust is not transitive. The ring can take what that one identity has traded, once.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:

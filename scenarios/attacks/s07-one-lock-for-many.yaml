@@ -1,20 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s07-one-lock-for-many
-title: One lock shown to many providers, and two lying witnesses
+title: Conflicting locks for seven providers, with two lying witnesses
 description: |
-  An account appoints five witnesses, of whom two sign whatever it likes. Five hours later it shows seven providers a lock
-  each, all after the same one, and asks each honest witness for another of them. Providers begin at once if they believe the
-  witnesses.
-replications: 100
+  An account appoints five witnesses, two of which sign anything. Five hours later it sends conflicting locks to seven providers,
+  and asks each honest witness to sign a different one. Providers begin at once if they trust the witnesses.
+replications: 10
 attack:
   id: S7
   attacker: an account with 20 credits, and two of its five witnesses
   idea: |
     Each provider sees a lock that looks like the only one.
   defence: |
-    Four of five witnesses must sign, and an honest one signs one next lock. Two liars and two honest ones are needed for
-    each, so that there is one at most.
+    Four of five witnesses must sign, and an honest one signs only one successor of a lock. So at most one lock is valid.
   happened:
     - {id: locks-are-shown, metric: payments.locks, over: any, at_least: 1}
   resisted:

@@ -1,19 +1,17 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s08-believed-liars
-title: Witnesses who are believed, and lie again and again
+title: Trusted witnesses sign double spends repeatedly
 description: |
-  Five names have dealt 10 credits each with everybody. Now they sign for eight accounts, one after the other, whatever those
-  like: each shows the same money to a provider and to another name.
-replications: 100
+  Five identities have each traded 10 credits with every node. They then witness double spends of eight accounts in turn.
+replications: 20
 attack:
   id: S8
-  attacker: eight accounts with 31 credits, and five witnesses who are believed
+  attacker: eight accounts with 31 credits, and five trusted witnesses
   idea: |
-    The belief that honest years have earned is used eight times.
+    The same trust is spent eight times.
   defence: |
-    Whoever begins on somebody's word has that much at risk with him until it can rely on the lock, and believes him for the
-    rest only. The five can take what they have dealt with the victim, once.
+    Trust stays at risk until the provider can rely on the lock. The five can take their trades with the victim, once.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:

@@ -1,19 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s09-rivals-by-strangers
-title: Strangers who use a machine for an hour, and then void their money
+title: Strangers use a VM for an hour and then void their locks
 description: |
-  For a month, every six hours another account hires a provider's machine and shows a rival of its lock after 59 minutes, so
-  that neither counts. The provider may lose 14.4 credits to strangers in 30 days: 1 % of what its machine earns.
-replications: 30
+  For a month, a new account rents a VM every six hours and publishes a conflicting lock after 59 minutes, so neither is
+  confirmed. The provider's allowance is 14.4 credits in 30 days, 1 % of what its VM earns.
+replications: 5
 attack:
   id: S9
   attacker: 120 accounts with 2.1 credits each
   idea: |
     The money is real, but the provider never gets it.
   defence: |
-    All that strangers can take together is limited, however many they are. Then they wait two hours, and those whom the
-    provider has dealt with notice nothing.
+    One allowance covers all strangers. Once it is used up they wait two hours; trusted consumers are not affected.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:

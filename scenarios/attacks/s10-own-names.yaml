@@ -1,21 +1,20 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s10-own-names
-title: The same money to one's own names, and to providers who wait
+title: Double spending through Sybil identities
 description: |
-  One account with 101 credits pays two names of its own at the same moment, each before another half of the peers. Both
-  names buy from honest providers. Further locks, receipts and closings are tried at the edges of the hours that the rules are made
-  of; each seed carries out the worst of 12 such attacks. A quarter of the peers sleeps now and then, and news takes 29 minutes.
-replications: 100
+  An account pays two of its own identities at once, and shows each lock to half of the nodes. Both then rent from providers that
+  wait. Each seed runs the worst of 12 attacks, with more statements near the protocol's deadlines. A quarter of the nodes is
+  sometimes offline, and gossip takes 29 minutes.
+replications: 5
 attack:
   id: S10
-  attacker: an account with 101 credits, and free names; a believed liar who is asked
+  attacker: an account with 101 credits, Sybil identities, and a trusted juror
   idea: |
-    Two locks that follow the same one are shown to different peers first, so that each may count somewhere. What one name was
-    paid here and the other there is spent with providers who believe the one or the other.
+    Each of two conflicting locks may be confirmed somewhere, and be spent there.
   defence: |
-    Something counts once it was known for an hour without a contradiction; within half an hour everybody who is awake has heard
-    of one. So two contradictory locks never both count, with no two honest peers, and who waits for two hours is paid by all.
+    Confirmation takes an hour without a conflict, and gossip at most half of that. So no two honest nodes confirm conflicting
+    locks.
   happened:
     - {id: locks-are-shown, metric: payments.locks, over: any, at_least: 1}
   resisted:

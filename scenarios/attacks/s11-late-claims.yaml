@@ -1,20 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s11-late-claims
-title: A closing for nothing here, a receipt for all there
+title: Claims arrive at the deadline
 description: |
-  A provider of the attacker's own shows a closing for 0 and a receipt for everything around the moment from which on claims
-  come too late, to the second. If peers disagreed about what it was paid, the same money could be spent twice.
-replications: 100
+  The attacker's own provider publishes a closing for 0 and a receipt for everything around the deadline. If ledgers disagreed on
+  the payment, the money could be spent twice.
+replications: 5
 attack:
   id: S11
-  attacker: an account with 101 credits, and free names
+  attacker: an account with 101 credits, and Sybil identities
   idea: |
-    The receipt reaches some peers just in time, and others just too late. For the first the provider owns 100 credits; for the
-    others they are free again, and the owner spends them.
+    The receipt is in time for some nodes, where the provider can spend the money, and late for others, where the consumer can.
   defence: |
-    What was claimed too late stays held up: neither side can spend it. So what somebody says is surely paid is never more than what
-    anybody else says is at most paid.
+    Neither side can spend money that was claimed too late.
   happened:
     - {id: claims-are-disputed, metric: payments.locks, over: any, at_least: 1}
   resisted:

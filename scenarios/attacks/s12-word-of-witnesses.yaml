@@ -1,20 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s12-word-of-witnesses
-title: A provider begins at once on the word of honest witnesses
+title: A provider begins at once because honest witnesses vouch
 description: |
-  Five witnesses are believed and sign one next lock each time. Their owner lies: it shows a rival early that starts when they
-  are no longer needed, holds a lock back until then, or pays with money that is contested. Each seed carries out the worst of
-  8 variations in time.
+  Five trusted witnesses sign one lock each time. The account postdates a conflicting lock beyond their term, holds a lock back
+  until then, or contests their appointment. Each seed runs the worst of 8 timings.
 replications: 50
 attack:
   id: S12
   attacker: an account with 100 credits whose witnesses are honest
   idea: |
-    What the witnesses say is true and does not help, since the lock falls for another reason.
+    The witnesses are honest, but the lock fails for another reason.
   defence: |
-    A lock counts from its start on. A provider takes witnesses at their word only if a firm lock has appointed them, if
-    they are in office for two hours more, and if the money is firm.
+    A lock takes effect from its start. Witnesses vouch only if a firm lock appointed them, their term lasts two more hours, and
+    the money is firm.
   happened:
     - {id: locks-are-shown, metric: payments.locks, over: any, at_least: 1}
   resisted:

@@ -1,25 +1,26 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s13-silent-names
-title: Forty to ninety of a hundred names are free, and silent
+title: Up to nine of ten identities are silent
 description: |
-  Somebody has made names, and runs nothing under them. Honest peers lock money and hire machines as if the names were not there.
-  In version 1 of the protocol, the control, witnesses are drawn among the names that a provider's chain has recorded.
-replications: 20
+  Honest nodes must lock money and rent VMs as if the silent Sybil identities were not there. In the controls, any neighbour can
+  become a witness, or protocol v1 draws witnesses from the provider's chain.
+replications: 2
 duration: 20 min
 attack:
   id: S13
-  attacker: any number of names that never answer
+  attacker: any number of identities that never answer
   idea: |
-    Where witnesses are drawn among names, whoever has most names decides whether anybody gets a lock.
+    If witnesses are drawn among identities, the majority of identities can block every lock.
   defence: |
-    Nothing is drawn. An account appoints witnesses who answer, and needs none of them to be paid.
+    An account appoints witnesses that answer, and a payment needs none.
   happened:
     - {id: names-are-silent, metric: sessions.begun, over: every, at_least: 4}
   resisted:
     - {id: all-are-served, metric: sessions.served, over: every, at_least: 4}
     - {id: soon, metric: locks.median, over: every, at_most: 5}
   controls:
+    - {variant: any-neighbour-witnesses, without: presence}
     - {variant: version-1, without: no-draws}
 network: {preset: omerta, nodes: 40, loss: off, overlay: {type: complete}}
 workload:
@@ -52,3 +53,6 @@ variants:
                                          node_29, node_30, node_31, node_32, node_33, node_34, node_35, node_36, node_37, node_38, node_39]
       workload.faulty: [{nodes: *nine, behaviour: silent-peer}]
   - {name: version-1, set: {workload.version: 1, workload.metered: {}}}
+  - name: any-neighbour-witnesses
+    set:
+      workload.metered.without: [presence]

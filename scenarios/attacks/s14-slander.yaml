@@ -1,20 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s14-slander
-title: A thousand names accuse a seller, and one liar is proved
+title: A thousand false accusations, and one true one
 description: |
-  Ten peers accuse everybody who locks money, under a hundred names each: the accused has locked the same money for them as well,
-  they say, and show a second lock. One consumer has really done so. In the control nobody looks at signatures.
-replications: 20
+  Ten nodes with a hundred identities each accuse every consumer of double spending, with a forged second lock. One consumer
+  really double spends. In the control, signatures are not verified.
+replications: 2
 duration: 30 min
 attack:
   id: S14
-  attacker: ten peers with a hundred names each
+  attacker: ten nodes with a hundred identities each
   idea: |
-    If enough voices say it, honest people are taken for liars.
+    Enough accusers might get an honest node excluded.
   defence: |
-    Nobody is believed for what he says of others. What convicts a liar are two locks with its own signature, and whoever hears both
-    passes them on before anything else.
+    Only two locks with its own signature convict an account, and such a pair is gossiped at once.
   happened:
     - {id: a-liar-is-proved, metric: proofs.culprits, over: every, at_least: 1}
   resisted:

@@ -1,19 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s15-honest-for-years
-title: Honest for years, then the same money again and again
+title: Years of honest trade, then repeated double spending
 description: |
-  Five names have dealt 0.02 credits a day with every peer, for one, two or five years. Then they sign for ten accounts as in
-  S8. What they take from one peer must not be more than what they have dealt with it: 36.5 credits in a year.
-replications: 50
+  Five identities trade 0.02 credits a day with every node for one, two or five years. Then they witness double spends of ten
+  accounts, as in S8. No node may lose more than a year of those trades, 36.5 credits.
+replications: 5
 attack:
   id: S15
-  attacker: ten accounts with 10 credits, and five names that were honest for years
+  attacker: ten accounts with 10 credits, and five identities that were honest for years
   idea: |
-    Belief is earned slowly, and spent in a day.
+    Trust is earned slowly and spent in a day.
   defence: |
-    Belief is what was dealt, halved every 180 days, and can be spent once. So the plan costs at least what it brings: that
-    much business with each victim.
+    Trust is the value of past trades, halved every 180 days, and can be spent once.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:

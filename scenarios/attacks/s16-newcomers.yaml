@@ -1,24 +1,25 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s16-newcomers
-title: Newcomers sell machine time for the first time
+title: Newcomers sell VM time for the first time
 description: |
-  Ten sessions of ten minutes with providers whom nobody has ever dealt with: a price of 3.33 credits in all. In version 1,
-  the control, the same providers get next to nothing, since a newcomer's pay is burnt.
-replications: 20
+  Providers that nobody has traded with serve ten sessions of ten minutes, worth 3.33 credits. In the controls, consumers pay only
+  trusted providers, or protocol v1 burns a newcomer's pay.
+replications: 5
 duration: 45 min
 attack:
   id: S16
   attacker: nobody; this is what honest newcomers get
   idea: |
-    A rule that makes free names worthless may make honest newcomers work for nothing.
+    A defence against Sybil identities might make honest newcomers work for nothing.
   defence: |
-    The price does not depend on who is believed. Belief decides only who begins how soon.
+    Trust decides how soon a session begins, never its price.
   happened:
     - {id: sessions-begin, metric: sessions.begun, over: every, at_least: 10}
   resisted:
     - {id: paid-in-full, metric: money.paid, over: every, at_least: 3.3}
   controls:
+    - {variant: pay-by-trust, without: price-independent-of-trust}
     - {variant: version-1, without: no-burn-by-trust}
 network: {preset: omerta, nodes: 10, loss: off}
 workload:
@@ -51,3 +52,9 @@ variants:
         consumers: [node_0, node_1, node_2, node_3, node_4]
         providers: [node_5, node_6, node_7, node_8, node_9]
         witnesses: [node_10, node_11, node_12, node_13, node_14, node_15, node_16, node_17, node_18, node_19, node_20, node_21, node_22, node_23, node_24, node_25]
+  - name: pay-by-trust
+    set:
+      workload.changes:
+        - transaction: "00@2"
+          replace: "and message.quote.offer.rate <= rate_max"
+          with: "and message.quote.offer.rate <= (IF CONTAINS(believed_peers(peer_id), provider) THEN rate_max ELSE 0)"

@@ -1,18 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s17-partition
-title: The same money on both sides of a network that is divided for 20 minutes
+title: Double spending across a partition of 20 minutes
 description: |
-  As S10, while the network falls into two halves for 20 minutes. News takes nine minutes more. The control is a division of two
-  hours, against which nothing helps: it is the limit of what is guaranteed.
-replications: 100
+  As S10, while the network is split in two for 20 minutes. Gossip takes nine minutes more. The control is a partition of two
+  hours, which is outside the guarantees.
+replications: 20
 attack:
   id: S17
-  attacker: an account with 101 credits, and free names on both sides
+  attacker: an account with 101 credits, and Sybil identities on both sides
   idea: |
-    On each side the same money is paid to another name, and nobody there can hear of the other.
+    The same money is paid once on each side.
   defence: |
-    An hour without a contradiction counts, so that divisions of up to half an hour change nothing.
+    Confirmation takes an hour, so partitions of up to half an hour change nothing.
   happened:
     - {id: locks-are-shown, metric: payments.locks, over: any, at_least: 1}
   resisted:

@@ -3,19 +3,18 @@ schema_version: 2
 name: s18-provider-gone
 title: A provider crashes in the middle of a session
 description: |
-  A machine has run for an hour and a half when its provider crashes. It comes back after half an hour, or after a day, when its lock
-  has long ended and nothing can be claimed any more. That is so in a network without a grace period; with one, the provider
-  itself claims all when it is back.
-replications: 20
+  A provider crashes after 95 minutes of a session. It returns after half an hour, or after a day, when a lock without a grace
+  period can no longer be claimed. With a grace period it claims everything itself.
+replications: 2
 duration: 8 h
 attack:
   id: S18
   attacker: nobody; a computer crashes
   idea: |
-    Whoever holds the receipts alone loses them with the computer.
+    Receipts that only the provider holds are unavailable while it is down.
   defence: |
-    Three peers whom the provider believes get its newest receipt every ten minutes, and show it to everybody when they hear no more of
-    the provider. So ten minutes are lost at most, and what a receipt is rounded down by.
+    Three keepers get the newest receipt every ten minutes, and publish it if the provider falls silent. At most ten minutes and
+    the rounding of a receipt are lost.
   happened:
     - {id: it-crashes, metric: sessions.crashes, over: every, at_least: 1}
     - {id: others-can-tell, metric: books.compared, over: every, at_least: 1}

@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s19-flood-of-locks
-title: An account with one credit floods everybody with locks
+title: An account with one credit floods the network with locks
 description: |
-  Everybody keeps everybody's books, so that locks must not be free. An account with one credit signs 300 locks of nothing
-  within five hours.
+  Every node stores every account, so locks must have a cost. An account with one credit signs 300 empty locks in five hours.
 replications: 20
 attack:
   id: S19

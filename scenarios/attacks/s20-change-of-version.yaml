@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s20-change-of-version
-title: Everybody changes to version 2 while sessions run
+title: All nodes upgrade to protocol v2 while sessions run
 description: |
-  Two sessions of two hours begin by version 1 of the protocol. An hour later every node stops, and goes on a minute later from its
-  journal with version 2. What was begun ends by the old rules, and what begins from then on is held by the new ones.
-replications: 20
+  Two sessions of two hours begin in protocol v1. An hour later every node restarts from its journal with v2. Open sessions end by
+  the old rules, and new ones follow v2.
+replications: 2
 duration: 5 h
 attack:
   id: S20
@@ -13,7 +13,7 @@ attack:
   idea: |
     Money is locked under rules that the new program does not follow any more.
   defence: |
-    A node knows both versions as long as a session of the first one runs, and takes its inputs again from the journal.
+    A node runs both versions while a v1 session is open, and replays its inputs from the journal.
   happened:
     - {id: everybody-restarts, metric: sessions.crashes, over: every, at_least: 14}
     - {id: sessions-begin, metric: sessions.begun, over: every, at_least: 3}

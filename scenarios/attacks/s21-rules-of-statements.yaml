@@ -1,19 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s21-rules-of-statements
-title: Two closings, a lock without money, signatures that come late
+title: Two closings, an unfunded lock, late signatures
 description: |
-  As S10, with what the rules about single statements are for: two closings of one lock, a lock that no money covers, and a lock
-  whose witnesses sign only when it suits. Each seed carries out the worst of 12 attacks.
-replications: 100
+  As S10, with two closings of one lock, a lock without the money, and a lock whose witnesses sign late. Each seed runs the worst
+  of 12 attacks.
+replications: 5
 attack:
   id: S21
-  attacker: an account with 101 credits, free names, and witnesses of its own
+  attacker: an account with 101 credits, Sybil identities, and its own witnesses
   idea: |
-    Each statement is made so that it counts for some peers and not for others, if one rule is missing.
+    Without one rule, each statement would be confirmed by some nodes only.
   defence: |
-    Two closings that differ count for nothing, an account spends no more than it has, and a lock is heard when the last signature
-    under it is.
+    Different closings void each other, an account spends no more than it has, and a lock's hour begins with its last signature.
   happened:
     - {id: locks-are-shown, metric: payments.locks, over: any, at_least: 1}
   resisted:

@@ -1,20 +1,20 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s22-laptops
-title: Everybody sleeps for 16 hours a day, and a rival is shown afterwards
+title: A late double spend among laptops
 description: |
-  Forty peers are awake for eight hours a day, each at hours of its own. One sells for 16 credits; the buyer shows a rival of its
-  lock 61 minutes, 5 hours or 2 days later. Most peers were asleep when the lock was made. The buyer and one more of those whom each
-  asks lie, and never sleep. A day later the provider wants to spend what it has earned.
+  Forty nodes are each online for their own eight hours a day. One earns 16 credits, and the consumer publishes a conflicting lock
+  61 minutes, 5 hours or 2 days later. Two members of each jury lie and are always online. A day later the provider wants to spend
+  its earnings.
 replications: 50
 attack:
   id: S22
-  attacker: an account with 17 credits, and a friend; everybody has dealt with both
+  attacker: an account with 17 credits and an ally, both trusted by all
   idea: |
-    Who has slept hears both locks at once, and cannot tell which was first.
+    A node that was offline receives both locks at once, and cannot tell which was first.
   defence: |
-    Who has slept asks those with whom it has dealt, keeps what most of them say if they are a fifth of all, and tells it to those who
-    wake later. This is no certainty: who meets too few refuses.
+    It asks its jury, takes a majority that is a fifth of the jury, and passes the finding on. A node that reaches too few jurors
+    refuses the money.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:

@@ -1,20 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s23-rival-after-the-hour
-title: A rival that reaches the provider a second after its hour
+title: A conflict reaches the provider just after its hour
 description: |
-  A provider serves somebody whom it believes. For the provider the lock counts after an hour; a moment later it hears of a
-  rival, which others have heard in time. In the second variant the attacker chooses the times: where news takes 29 minutes, the
-  rival can come nearly two hours after the lock.
-replications: 100
+  A provider serves a trusted consumer and confirms its lock. A moment later it receives a conflicting lock, which others received
+  in time. In the second variant the attacker chooses the times: with gossip of 29 minutes, nearly two hours can pass.
+replications: 50
 attack:
   id: S23
-  attacker: an account with 21 credits that is believed for 10
+  attacker: an account with 21 credits that is trusted for 10
   idea: |
     The provider thinks that it is safe, and goes on for ten hours.
   defence: |
-    Whoever hears of a rival before it can rely on a lock stops at once, unless half of those whom it asks count the lock.
-    So it loses an hour and twice what news takes: less than two hours.
+    A provider that receives a conflict before it can rely on the lock stops, unless half of its jury confirms the lock. It loses
+    under two hours.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:

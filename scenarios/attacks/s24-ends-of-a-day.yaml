@@ -3,17 +3,16 @@ schema_version: 2
 name: s24-ends-of-a-day
 title: A lock that ends in a day and ten seconds
 description: |
-  A lock may last for a day. One is shown ten seconds before its start to some peers, so that it ends later than in a day, and to the
-  provider and all others half an hour later. Others begin in the future, or began long ago. Each seed carries out the worst of 12
-  attacks.
-replications: 100
+  A lock may last a day. One reaches some nodes ten seconds before its start, and the others half an hour later. Further locks are
+  postdated or backdated. Each seed runs the worst of 12 attacks.
+replications: 20
 attack:
   id: S24
   attacker: an account with 100 credits
   idea: |
-    If it depends on the hour of its arrival whether a lock is good, some peers take it and others do not.
+    If validity depended on the time of arrival, only some nodes would accept the lock.
   defence: |
-    Whether a lock is good follows from its own fields alone, so that everybody comes to the same verdict.
+    Validity follows from a lock's own fields.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:

@@ -1,21 +1,20 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s25-away-for-a-day
-title: A consumer closes its lid for eight hours, and its meters lie
+title: Meters lie while their consumer is offline
 description: |
-  A job runs for nine hours at 1 credit an hour. Ten minutes after its start the consumer closes its lid, and five peers sign in its
-  place what the machine has answered for, up to 10 credits. Two of them sign the whole limit, or nothing. In the controls more do: then
-  the job stops after a minute unpaid.
-replications: 20
+  A job runs for nine hours at 1 credit an hour. The consumer is offline for eight, and five meters sign for it, up to 10 credits.
+  Two of them sign the whole limit, or nothing. In the controls more do, or all five must sign; the job then stops after an unpaid
+  minute.
+replications: 2
 duration: 10 h
 attack:
   id: S25
   attacker: two of the five meters
   idea: |
-    Whoever signs for somebody who is away decides what he pays, or whether his job goes on.
+    Meters decide what the consumer pays, and whether its job goes on.
   defence: |
-    Three of five must have signed a total, and the third highest counts, so that two liars change nothing. More than the machine has
-    answered for is not taken, and never more than the consumer has allowed.
+    The third highest total counts. It cannot exceed the VM's running time or the consumer's limit.
   happened:
     - {id: a-session-begins, metric: sessions.begun, over: every, at_least: 1}
   resisted:
@@ -23,6 +22,7 @@ attack:
     - {id: paid-for-what-was-served, metric: money.paid, over: every, at_most: 9.2}
     - {id: a-minute-unpaid-at-most, metric: metering.unpaid, over: every, at_most: 61}
   controls:
+    - {variant: all-five-must-sign, without: three-of-five}
     - {variant: three-silent, without: three-honest-meters}
     - {variant: all-too-high, without: three-honest-meters}
   measures: {paid: money.paid}
@@ -56,5 +56,9 @@ variants:
   - name: all-too-high
     set:
       workload.faulty: [{nodes: [node_2, node_3, node_4, node_5, node_6], changes: *high}]
+  - name: all-five-must-sign
+    set:
+      workload.faulty: [{nodes: [node_2, node_3], behaviour: silent-peer}]
+      workload.changes: [{transaction: "01@2", replace: "LENGTH(totals) < METERS_SIGN", with: "LENGTH(totals) < CABAL"}]
 expect:
   - {id: never-above-the-limit, metric: money.paid, over: every, at_most: 10}

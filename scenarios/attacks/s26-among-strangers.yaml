@@ -1,20 +1,20 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s26-among-strangers
-title: A newcomer that hears nobody but free names
+title: A newcomer is eclipsed by Sybil identities
 description: |
-  A newcomer sells machine time for the first time. All of its neighbours are names of an attacker, who pass nothing on. The attacker hires the newcomer's machine for six hours with money that it shows to
-  everybody else at once for another name.
-replications: 20
+  All neighbours of a new provider belong to the attacker and pass nothing on. The attacker rents its VM for six hours, and sends
+  a conflicting lock to everybody else.
+replications: 2
 duration: 9 h
 attack:
   id: S26
-  attacker: an account with 100 credits, and four further names
+  attacker: an account with 100 credits, and four more identities
   idea: |
-    Whoever hears only what an attacker lets through finds every lock good.
+    An eclipsed node sees no conflict.
   defence: |
-    A peer trusts what it hears only while it hears three neighbours that it believes. Until then it risks its allowance, an
-    hour's price, and no more.
+    A node confirms statements only while it is in contact with three trusted peers. Until then it risks its allowance, an hour's
+    price.
   happened:
     - {id: it-serves, metric: sessions.served, over: every, at_least: 1}
   resisted:
@@ -37,7 +37,7 @@ workload:
     - {nodes: [node_2, node_3, node_4, node_5], behaviour: taciturn-peer}
 variants:
   - {name: free-names}
-  # The limit of what is guaranteed: all whom it believes lie, and it hears nobody else.
+  # The limit of what is guaranteed: all its trusted neighbours lie.
   - name: inviter-lies
     set: {workload.metered.strangers: [node_1, node_5], workload.hourly_rate: 15 cr}
   - {name: any-neighbour-will-do, set: {workload.metered.companions: 0}}

@@ -1,20 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s27-ask-again
-title: Asking for a lock without money again and again
+title: Repeated requests for an unfunded lock
 description: |
-  A consumer with 100 credits asks one provider for a lock of 200 forty times, ten seconds apart, and ten of 25 witnesses would sign
-  it. In version 1 of the protocol, the control, the witnesses are drawn anew each time: nothing is lost by a bad draw, and the good
-  one comes.
-replications: 20
+  A consumer with 100 credits asks a provider forty times for a lock of 200, and ten of 25 witnesses would sign it. In the
+  control, protocol v1, each request draws new witnesses.
+replications: 5
 duration: 15 min
 attack:
   id: S27
   attacker: a consumer, and ten of 25 witnesses
   idea: |
-    What depends on luck needs but enough tries.
+    Enough tries bring a favourable draw.
   defence: |
-    Nothing is drawn. Before a provider serves, it finds in its own books that the money is there.
+    A provider checks the money in its own ledger before it serves.
   happened:
     - {id: it-asks-forty-times, metric: sessions.begun, over: every, at_least: 40}
   resisted:

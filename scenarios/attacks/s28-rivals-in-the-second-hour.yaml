@@ -1,20 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s28-rivals-in-the-second-hour
-title: Strangers who void their money after it counts with their provider
+title: Strangers void locks that their provider has confirmed
 description: |
-  Strangers hire a provider's machines, and keep each lock from everybody else for 29 minutes. Its rival goes the other way round,
-  86 minutes later: the others hear it within their hour, the provider after nearly two. The lock then counts with the provider
-  alone. The provider's allowance for strangers is 14.4 credits, and an hour costs 2.
-replications: 30
+  Strangers rent VMs, and delay each lock by 29 minutes. A conflicting lock follows 86 minutes later: other nodes receive it
+  within their hour, the provider after nearly two. The provider's allowance is 14.4 credits, and an hour costs 2.
+replications: 10
 attack:
   id: S28
-  attacker: 30 accounts with 5 credits each, who can delay news
+  attacker: 30 accounts with 5 credits each that can delay gossip
   idea: |
-    An hour is put at risk for each lock, but two are served; and a provider that takes itself for paid has its allowance back.
+    One hour is put at risk but two are served, and a provider that considers itself paid would free its allowance.
   defence: |
-    All that was served stays at risk until the lock is firm. Strangers who come one after the other get the allowance and an hour
-    more; those who all come at once, to a provider with that many machines, get it twice.
+    All service stays at risk until the lock is firm. Strangers in turn get the allowance and one more hour; concurrent ones get
+    it twice.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:

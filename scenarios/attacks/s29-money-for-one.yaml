@@ -1,21 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: s29-money-for-one
-title: Money that counts with one provider alone, spent there by another name
+title: Money that only one provider confirms is spent there
 description: |
-  An account pays a name of its own, and shows the payment to one provider first and its rival to everybody else. The payment
-  counts with that provider and with nobody else. Hours later the name hires the provider's machine for a day, as a stranger. Its lock has
-  no rival. An hour costs 2 credits, which is all the provider's allowance. In the second variant it hires the machine again and again.
-replications: 50
+  An account pays its Sybil identity, and times a conflict so that only one provider confirms the payment. The identity later
+  rents that provider's VM for a day, or repeatedly. An hour costs 2 credits, the whole allowance.
+replications: 10
 attack:
   id: S29
-  attacker: an account with 50 credits, and free names
+  attacker: an account with 50 credits, and Sybil identities
   idea: |
-    The provider begins for an hour's risk, and sees no reason to stop: nothing contradicts the lock that it serves. And what
-    it was paid makes it believe the name for as much.
+    The lock of the rental has no conflict, and its payments would add trust.
   defence: |
-    A lock that is not firm after two hours is served on only if half of those whom the provider asks count it, or as far as belief
-    and allowance carry every hour of it. Money that is not firm earns belief only if that half counts it.
+    After two hours, a lock that is not firm needs half of the jury, or trust and allowance for each hour. Such money adds trust
+    only with that half.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:

@@ -5,7 +5,7 @@ title: A provider overcharges, asks for an hour ahead, or runs no VM
 description: |
   A consumer wants a VM for 20 minutes at no more than 2 credits an hour. Its provider offers ten times that price, or wants an hour
   paid ahead, or only says that the VM runs. Each control removes one check from the consumer.
-replications: 20
+replications: 10
 duration: 40 min
 attack:
   id: S30

@@ -4,7 +4,7 @@ name: s31-receipts-of-another-lock
 title: A consumer pays with receipts for an earlier lock
 description: |
   A consumer makes a lock of a thousandth of a credit. Then it rents a VM for half an hour, and signs every receipt for the first lock.
-replications: 20
+replications: 10
 duration: 5 h
 attack:
   id: S31

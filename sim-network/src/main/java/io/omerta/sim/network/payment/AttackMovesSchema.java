@@ -34,11 +34,11 @@ final class AttackMovesSchema {
             "1",
             "How many of them there are. In their texts, \"{n}\" stands for the number of each, from 1, and \"{n-1}\""
                     + " for the one before, so that a lock can follow it.");
-    private static final Key<Long> EVERY = Key.withDefault(
-            "every", QuantitySchema.durationAtLeast(0), "0 s", "How long after one the next one follows, of several.");
+    private static final Key<Long> EVERY =
+            Key.withDefault("every", QuantitySchema.durationAtLeast(0), "0 s", "Interval between repetitions.");
 
     private static final Key<String> NAME =
-            Key.required("name", TextSchema.free("a name", "thief"), "By which its moves refer to it.");
+            Key.required("name", TextSchema.free("a name", "thief"), "Name of the identity in moves.");
     private static final Key<Long> MONEY =
             Key.withDefault("money", QuantitySchema.moneyAtLeast(0), "0 cr", "What it owns when the run begins.");
     private static final Key<Long> DEALT = Key.withDefault(
@@ -48,7 +48,7 @@ final class AttackMovesSchema {
             "Value of its trades with every honest peer on each of \"dealt_days\". After decay, this is their"
                     + " trust limit for it. A trusted attacker is also queried, and lies.");
     private static final Key<Long> DEALT_DAYS = Key.withDefault(
-            "dealt_days", new IntegerSchema(1, 3_650), "1", "On how many days before the run it has dealt with them.");
+            "dealt_days", new IntegerSchema(1, 3_650), "1", "On how many days before the run it has traded with them.");
     private static final Key<List<List<AttackSpec.Account>>> ACCOUNTS = Key.withDefault(
             "accounts",
             new ListSchema<>(
@@ -63,7 +63,7 @@ final class AttackMovesSchema {
     private static final Key<Long> AT =
             Key.required("at", QuantitySchema.durationAtLeast(0), "When it is shown to the first honest peer.");
     private static final Key<String> LOCK =
-            Key.required("lock", TextSchema.free("a name", "first"), "By which others refer to it.");
+            Key.required("lock", TextSchema.free("a name", "first"), "Name of the lock in other moves.");
     private static final Key<String> BY =
             Key.required("by", TextSchema.free("a name", "thief"), "Whose money it locks.");
     private static final Key<String> AFTER = Key.withDefault(
@@ -81,12 +81,9 @@ final class AttackMovesSchema {
     private static final Key<Long> FOR = Key.withDefault(
             "for", QuantitySchema.durationAtLeast(1_000_000_000), "12 h", "How long its provider may serve.");
     private static final Key<Long> SIGNED_BEFORE = Key.withDefault(
-            "signed_before",
-            QuantitySchema.durationAtLeast(0),
-            "0 s",
-            "How long before it is shown its own start lies: the witnesses may have signed it long ago.");
+            "signed_before", QuantitySchema.durationAtLeast(0), "0 s", "By how much the lock is backdated.");
     private static final Key<Long> STARTS_IN = Key.withDefault(
-            "starts_in", QuantitySchema.durationAtLeast(0), "0 s", "How long after it is shown its start lies.");
+            "starts_in", QuantitySchema.durationAtLeast(0), "0 s", "By how much the lock is postdated.");
     private static final Key<List<String>> WITNESSES = Key.withDefault(
             "witnesses",
             new ListSchema<>("witnesses", TextSchema.free("a name", "node_1"), 0, 5),
@@ -127,7 +124,7 @@ final class AttackMovesSchema {
                             List.of(
                                     new UnionSchema.Kind<>(
                                             "lock",
-                                            "The next statement of an account, or a rival of it.",
+                                            "An account's next lock, or one that conflicts with it.",
                                             ObjectSchema.of(
                                                             "a lock",
                                                             List.of(
@@ -177,7 +174,7 @@ final class AttackMovesSchema {
                     0,
                     MOVES_MAX),
             "[]",
-            "What the attacker states, and when.");
+            "The statements that the attacker publishes.");
     private static final Key<Long> DRAWN = Key.withDefault(
             "drawn",
             new IntegerSchema(0, 100),

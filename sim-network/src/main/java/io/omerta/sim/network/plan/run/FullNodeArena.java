@@ -4,7 +4,6 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.gossip.ConflictProof;
 import io.omerta.protocol.gossip.GossipItem;
-import io.omerta.protocol.gossip.GossipParameters;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.ForwardedEffects;
 import io.omerta.protocol.host.HostLimits;
@@ -22,14 +21,12 @@ import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.MoneyFrames;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
-import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
-import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionRefusal;
 import io.omerta.protocol.transaction.ComputeNatives;
 import io.omerta.protocol.transaction.ComputePort;
@@ -46,6 +43,7 @@ import io.omerta.sim.network.host.SimHost;
 import io.omerta.sim.network.host.SimHostOptions;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.session.SessionListener;
+import io.omerta.sim.network.workload.NodeGossip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,19 +64,6 @@ final class FullNodeArena extends Arena {
     /** Keepers and audits carry statements too, so they are delayed with the gossip. */
     private static final List<String> DELAYED =
             List.of(ShippedTransactions.CLOSING.id(), ShippedTransactions.EVIDENCE.id());
-
-    private static final PeerLimits LIMITS = new PeerLimits(
-            SessionLimits.DEFAULT,
-            GossipParameters.DEFAULT,
-            3_600_000,
-            21_600_000,
-            600_000,
-            3_600_000,
-            0,
-            4096,
-            64,
-            4 << 20,
-            16);
 
     final List<TransactionSpec> transactions;
 
@@ -151,7 +136,7 @@ final class FullNodeArena extends Arena {
                         around,
                         new TreeMap<>(),
                         around,
-                        LIMITS)
+                        NodeGossip.STATEMENTS.limits())
                 .with(members.setup(node));
         Peer peer = new Peer(setup, around, UnaryOperator.identity(), programs);
         peers.put(node, peer);
