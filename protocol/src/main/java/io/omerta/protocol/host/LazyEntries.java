@@ -19,7 +19,7 @@ public final class LazyEntries extends AbstractList<byte[]> implements RandomAcc
         this.entry = entry;
     }
 
-    /** @param entry gives equal bytes for an index each time */
+    /** The function must give equal bytes for an index each time */
     public static List<byte[]> of(int size, IntFunction<byte[]> entry) {
         return new LazyEntries(size, entry);
     }

@@ -51,6 +51,7 @@ public final class Belief {
     private final Set<PeerId> nothing = new LinkedHashSet<>();
     private final LinkedHashMap<Hash, Risk> risks = new LinkedHashMap<>();
     private final Map<PeerId, Long> atRisk = new LinkedHashMap<>();
+    private long changes;
     private long servedAtRisk;
     private long paidAtRisk;
     private long allowanceMicros;
@@ -76,6 +77,7 @@ public final class Belief {
     /** A payment between this peer and another that counts, either way; or what stands for one at the beginning. */
     public void deal(PeerId name, long micros, long nowSeconds) {
         if (micros > 0) {
+            changes++;
             dealt.put(name, new Dealt(plus(dealtMicros(name, nowSeconds), micros), period(nowSeconds)));
         }
     }
@@ -83,11 +85,13 @@ public final class Belief {
     /** Forgets what was dealt with a peer. */
     public void forget(PeerId name) {
         dealt.remove(name);
+        changes++;
     }
 
     /** Sets what was dealt with a peer so far. */
     public void believe(PeerId name, long micros, long atSeconds) {
         dealt.remove(name);
+        changes++;
         deal(name, micros, atSeconds);
     }
 
@@ -116,15 +120,22 @@ public final class Belief {
     /** Believes nothing of a peer any more: it is a proven liar, or its user is not wanted. */
     public void exclude(PeerId name) {
         nothing.add(name);
+        changes++;
     }
 
     /** Takes {@link #exclude} back. */
     public void readmit(PeerId name) {
         nothing.remove(name);
+        changes++;
     }
 
     public boolean isExcluded(PeerId name) {
         return nothing.contains(name);
+    }
+
+    /** A number that rises whenever any {@link #believedMicros} may have changed. */
+    public long revision(long nowSeconds) {
+        return changes + period(nowSeconds);
     }
 
     /** What a peer is believed for. */

@@ -82,11 +82,13 @@ final class Layer extends Settling {
 
     /** Settles all that is due by then. */
     void settleUntil(long seconds) {
-        for (MoneyAccount account : stamps.release(Math.floorDiv(seconds, MoneyTerms.DAY))) {
-            balance(account).add(records.terms.stampMicros());
-            changed(account);
+        if (stamps.nextDay() <= Math.floorDiv(seconds, MoneyTerms.DAY)) {
+            for (MoneyAccount account : stamps.release(Math.floorDiv(seconds, MoneyTerms.DAY))) {
+                balance(account).add(records.terms.stampMicros());
+                changed(account);
+            }
+            stamps.takeWaiting().forEach(this::changed);
         }
-        stamps.takeWaiting().forEach(this::changed);
         for (long end = nextHourOver(); end <= seconds; end = nextHourOver()) {
             if (nextDueSince() <= nextClaimsUntil()) {
                 settle(dues.remove(), end);

@@ -3,6 +3,7 @@ package io.omerta.protocol.money;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,7 +49,7 @@ public record MoneyTerms(
 
     /** @throws IllegalArgumentException if an amount is negative, or so great that sums might not fit into 64 bits */
     public MoneyTerms {
-        grantsMicros = Collections.unmodifiableMap(new TreeMap<>(grantsMicros));
+        grantsMicros = Collections.unmodifiableMap(new LinkedHashMap<>(new TreeMap<>(grantsMicros)));
         rules = Collections.unmodifiableSet(rules.isEmpty() ? EnumSet.noneOf(MoneyRule.class) : EnumSet.copyOf(rules));
         long sum = 0;
         for (Map.Entry<PeerId, Long> grant : grantsMicros.entrySet()) {

@@ -9,12 +9,16 @@ import java.util.function.ObjLongConsumer;
 
 /** What locks hold besides their amounts, by the day on which it is free again. */
 final class Stamps {
+    private static final long NO_DAY = Long.MAX_VALUE / MoneyTerms.DAY;
+
     private final TreeMap<Long, List<MoneyAccount>> held = new TreeMap<>();
     private final TreeMap<Long, Set<MoneyAccount>> waiting = new TreeMap<>();
     private final List<MoneyAccount> ready = new ArrayList<>();
+    private long nextDay = NO_DAY;
 
     void hold(MoneyAccount account, long untilDay) {
         held.computeIfAbsent(untilDay, day -> new ArrayList<>()).add(account);
+        nextDay = Math.min(nextDay, untilDay);
     }
 
     void held(ObjLongConsumer<MoneyAccount> each) {
@@ -24,12 +28,12 @@ final class Stamps {
     /** Somebody has a lock that may be covered once it needs no stamp any more. */
     void await(MoneyAccount account, long untilDay) {
         waiting.computeIfAbsent(untilDay, day -> new LinkedHashSet<>()).add(account);
+        nextDay = Math.min(nextDay, untilDay);
     }
 
     /** The first day on which something changes. */
     long nextDay() {
-        long next = held.isEmpty() ? Long.MAX_VALUE / MoneyTerms.DAY : held.firstKey();
-        return waiting.isEmpty() ? next : Math.min(next, waiting.firstKey());
+        return nextDay;
     }
 
     /** Accounts that have a stamp back by a day, once for each. */
@@ -41,6 +45,7 @@ final class Stamps {
         while (!held.isEmpty() && held.firstKey() <= day) {
             released.addAll(held.pollFirstEntry().getValue());
         }
+        nextDay = Math.min(held.isEmpty() ? NO_DAY : held.firstKey(), waiting.isEmpty() ? NO_DAY : waiting.firstKey());
         return released;
     }
 

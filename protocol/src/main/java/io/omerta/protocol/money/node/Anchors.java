@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Those whom a peer believes on somebody's word: to whom it was introduced, and whom its owner has named. Where the network may be
@@ -28,6 +29,11 @@ final class Anchors {
     private final Map<PeerId, Long> silentSeconds = new TreeMap<>();
     private long listenedSeconds;
 
+    /** The result of {@link #all} at a revision of the trust limits; null after the owner has named a peer. */
+    private @Nullable List<PeerId> trusted;
+
+    private long revision;
+
     Anchors(MoneyNode node) {
         this.node = node;
     }
@@ -44,10 +50,15 @@ final class Anchors {
         if (!node.setup().isSmall()) {
             return List.of();
         }
-        return Stream.concat(node.setup().introducedMicros().keySet().stream(), named.stream())
-                .distinct()
-                .filter(peer -> !peer.equals(node.identity().peerId()) && node.weightMicros(peer) > 0)
-                .toList();
+        long current = node.belief().revision(node.nowSeconds());
+        if (trusted == null || revision != current) {
+            revision = current;
+            trusted = Stream.concat(node.setup().introducedMicros().keySet().stream(), named.stream())
+                    .distinct()
+                    .filter(peer -> !peer.equals(node.identity().peerId()) && node.weightMicros(peer) > 0)
+                    .toList();
+        }
+        return trusted;
     }
 
     /** Those that have not departed. */
@@ -91,6 +102,7 @@ final class Anchors {
     }
 
     void restore(MoneyEntry entry) {
+        trusted = null;
         if (entry.kind() == Kind.SILENT) {
             entry.names().forEach(anchor -> silentSeconds.put(anchor, entry.micros()));
         } else if (entry.micros() > 0) {

@@ -3,7 +3,6 @@ package io.omerta.protocol.money.node;
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
@@ -17,11 +16,12 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -37,6 +37,9 @@ final class Dealings {
 
     /** Payments between this peer and another, in locks that still change. */
     private final Map<Hash, Long> notedMicros = new LinkedHashMap<>();
+
+    /** Those of them that may still pay more. The others are kept for weeks, and looked at once an hour. */
+    private final Set<Hash> open = new LinkedHashSet<>();
 
     private final Spending spending = new Spending();
     private final MoneyNode node;
@@ -109,6 +112,7 @@ final class Dealings {
         PeerId self = node.identity().peerId();
         if (about.lock.account().equals(self) != about.lock.provider().equals(self)) {
             notedMicros.putIfAbsent(about.lock.id(), 0L);
+            open.add(about.lock.id());
         }
         if (!node.terms().has(MoneyRule.OWN_TRADES) && !StatementReader.isLock(statement)) {
             node.belief().deal(about.lock.account(), about.lock.amountMicros(), node.nowSeconds());
@@ -149,36 +153,36 @@ final class Dealings {
     }
 
     /** Looks at what has become of own payments and risks. */
-    void look() {
-        Books books = node.books();
-        PeerId self = node.identity().peerId();
-        for (Iterator<Map.Entry<Hash, Long>> all = notedMicros.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<Hash, Long> noted = all.next();
-            Optional<MoneyLock> lock = books.lock(noted.getKey());
-            if (lock.isEmpty()) {
-                all.remove();
-            } else if (books.own().counts(noted.getKey())) {
-                long more = books.own().paidMicros(noted.getKey()) - noted.getValue();
-                PeerId other = lock.get().account().equals(self)
-                        ? lock.get().provider()
-                        : lock.get().account();
-                if (more > 0 && !isExempt.test(noted.getKey()) && earnsBelief(lock.get())) {
-                    node.write(new MoneyEntry(
-                            Kind.DEALT,
-                            node.nowSeconds(),
-                            ByteString.of(noted.getKey().toByteArray()),
-                            more,
-                            List.of(other)));
-                    noted.setValue(noted.getValue() + more);
-                    deal(lock.get(), other, more, node.nowSeconds());
-                }
-            }
+    void look(boolean isHourly) {
+        if (isHourly) {
+            notedMicros.keySet().removeIf(lock -> !node.books().isKnown(lock));
+            open.clear();
+            open.addAll(notedMicros.keySet());
         }
+        open.removeIf(id -> node.books().lock(id).map(this::notePayment).orElse(true));
         for (Hash risked : node.belief().risked()) {
             if (node.books().reliesAlone(risked) && !isPaidAhead(risked)) {
                 settle(risked, 0);
             }
         }
+    }
+
+    /** Adds what a lock has paid since to the trust in the other side; true if it can pay no more. */
+    private boolean notePayment(MoneyLock lock) {
+        Settled own = node.books().own();
+        Hash id = lock.id();
+        if (!own.counts(id)) {
+            return false;
+        }
+        long noted = notedMicros.getOrDefault(id, 0L);
+        long more = own.paidMicros(id) - noted;
+        if (more > 0 && !isExempt.test(id) && earnsBelief(lock)) {
+            PeerId other = lock.account().equals(node.identity().peerId()) ? lock.provider() : lock.account();
+            node.write(new MoneyEntry(
+                    Kind.DEALT, node.nowSeconds(), ByteString.of(id.toByteArray()), more, List.of(other)));
+            note(id, other, more, node.nowSeconds());
+        }
+        return more <= 0 && noted >= own.capMicros(id);
     }
 
     private boolean earnsBelief(MoneyLock lock) {

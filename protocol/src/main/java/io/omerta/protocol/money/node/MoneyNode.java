@@ -217,7 +217,7 @@ public final class MoneyNode {
         catchingUp.tick();
         promises.completeAlone();
         hearing.retry(nowSeconds);
-        dealings.look();
+        dealings.look(folds);
         expiry.tick(nowSeconds, folds);
         want(hearing.ancestors().takeRequests());
     }

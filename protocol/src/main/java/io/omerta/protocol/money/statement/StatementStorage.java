@@ -26,7 +26,7 @@ public final class StatementStorage {
         return new StatementStorage(new StatementTable(SHARED_STATEMENTS), HeapStatementStore::new);
     }
 
-    /** @param stores gives an empty store for each start of a node */
+    /** Each start of a node takes an empty store from the supplier. */
     public static StatementStorage in(Supplier<StatementStore> stores) {
         return new StatementStorage(null, stores);
     }
