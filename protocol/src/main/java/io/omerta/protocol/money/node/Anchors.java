@@ -4,6 +4,7 @@ import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ final class Anchors {
 
     private final MoneyNode node;
     private final Set<PeerId> named = new LinkedHashSet<>();
-    private final Map<PeerId, Long> silentSeconds = new TreeMap<>();
+    private final Map<PeerId, Long> silentSeconds = new LinkedHashMap<>();
     private long listenedSeconds;
 
     /** The result of {@link #all} at a revision of the trust limits; null after the owner has named a peer. */
@@ -117,7 +118,7 @@ final class Anchors {
     List<MoneyEntry> checkpoint() {
         List<MoneyEntry> entries = new ArrayList<>();
         named.forEach(peer -> entries.add(entry(peer, true)));
-        silentSeconds.forEach((anchor, seconds) -> {
+        new TreeMap<>(silentSeconds).forEach((anchor, seconds) -> {
             if (seconds >= STEP_SECONDS) {
                 entries.add(silence(anchor, seconds));
             }

@@ -63,7 +63,7 @@ final class Exchange {
             return;
         }
         StatementMessage message = read.record();
-        node.presence().heard(from, message.timeMillis() / 1000, node.nowSeconds());
+        node.presence().heard(neighbour, message.timeMillis() / 1000, node.nowSeconds());
         neighbour.heard(nowMillis);
         if (Math.abs(message.timeMillis() - nowMillis) > GossipNode.CLOCK_SKEW_MILLIS) {
             observer.clockDiffers(from);

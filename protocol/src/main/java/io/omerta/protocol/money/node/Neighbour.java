@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The state of gossip on one link. */
 final class Neighbour {
@@ -18,6 +19,7 @@ final class Neighbour {
 
     final PeerId peer;
     final TokenBucket rate;
+    Presence.@Nullable Contact contact;
 
     /** Whether it has agreed to lazy announcements. */
     boolean isLazy;

@@ -45,7 +45,9 @@ final class Presence {
      */
     private record Misses(long count, long lastSeconds, boolean wasAway) {}
 
-    private static final class Contact {
+    /** When one peer was heard. A link keeps it at hand, which saves a look-up for each message. */
+    static final class Contact {
+        boolean isForgotten;
         long lastSeconds;
         long aheadSeconds;
 
@@ -114,19 +116,33 @@ final class Presence {
     }
 
     /** A neighbour has said something. */
+    void heard(Neighbour from, long itsSeconds, long nowSeconds) {
+        Contact known = from.contact;
+        if (known == null || known.isForgotten) {
+            heard(from.peer, itsSeconds, nowSeconds);
+            from.contact = contacts.get(from.peer);
+        } else {
+            heard(known, itsSeconds, nowSeconds);
+        }
+    }
+
     void heard(PeerId from, long itsSeconds, long nowSeconds) {
-        listenedSeconds = listenedSeconds(nowSeconds);
-        heardSeconds = nowSeconds;
         Contact contact = contacts.get(from);
         if (contact == null) {
             if (contacts.size() == PEERS_MAX) {
                 forgetLongestSilent();
             }
             contact = new Contact();
-            contact.firstListenedSeconds = listenedSeconds;
-            contact.lastListenedSeconds = listenedSeconds;
+            contact.firstListenedSeconds = listenedSeconds(nowSeconds);
+            contact.lastListenedSeconds = contact.firstListenedSeconds;
             contacts.put(from, contact);
         }
+        heard(contact, itsSeconds, nowSeconds);
+    }
+
+    private void heard(Contact contact, long itsSeconds, long nowSeconds) {
+        listenedSeconds = listenedSeconds(nowSeconds);
+        heardSeconds = nowSeconds;
         contact.silentSeconds = contact.silentSeconds(listenedSeconds);
         contact.lastListenedSeconds = listenedSeconds;
         contact.lastSeconds = nowSeconds;
@@ -137,7 +153,8 @@ final class Presence {
         contacts.entrySet().stream()
                 .min(Comparator.comparingLong(contact -> contact.getValue().lastSeconds))
                 .map(Map.Entry::getKey)
-                .ifPresent(contacts::remove);
+                .map(contacts::remove)
+                .ifPresent(contact -> contact.isForgotten = true);
     }
 
     private long listenedSeconds(long nowSeconds) {

@@ -2,8 +2,10 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
+import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** Whether this peer hears all there is to hear, and when it did: only hours that it was awake all through make anything count. */
 final class Wakefulness {
@@ -27,11 +29,10 @@ final class Wakefulness {
     /** Looks whether enough of those that are believed are there. */
     void tick() {
         long now = node.nowSeconds();
-        if (node.presence()
-                .isAwake(
-                        now,
-                        node.anchors().areThere() ? 0 : companions(),
-                        node.terms().has(MoneyRule.TRUSTED_CLOCKS) ? node::weightMicros : peer -> 1)) {
+        ToLongFunction<PeerId> weight = node.terms().has(MoneyRule.TRUSTED_CLOCKS) ? node::weightMicros : peer -> 1;
+        // The usual case first: it needs no look at anchors.
+        if (node.presence().isAwake(now, node.setup().companions(), weight)
+                || node.presence().isAwake(now, node.anchors().areThere() ? 0 : companions(), weight)) {
             if (!isAwake) {
                 node.write(MoneyEntry.of(Kind.AWAKE, now, MoneyEntry.NOTHING));
                 wake(now);
