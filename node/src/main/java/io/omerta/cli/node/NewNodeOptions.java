@@ -56,6 +56,7 @@ final class NewNodeOptions {
         }
         if (share != null) {
             settings.put(ConfigKey.MACHINES, "qemu");
+            settings.put(ConfigKey.MACHINES_OWN_USE, "true");
             settings.put(
                     ConfigKey.MACHINES_PRICE,
                     share.equalsIgnoreCase("free")

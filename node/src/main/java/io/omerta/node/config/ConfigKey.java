@@ -189,8 +189,8 @@ public record ConfigKey<T>(
     public static final ConfigKey<Boolean> MACHINES_OWN_USE = new ConfigKey<>(
             "machines.own_use",
             "true or false",
-            "true",
-            "Whether this node offers its VMs to itself, free.",
+            "false",
+            "Whether this node offers its VMs to itself, free. --share turns it on.",
             true,
             Quantity::truth);
     public static final ConfigKey<Architecture> MACHINES_ARCHITECTURE = new ConfigKey<>(

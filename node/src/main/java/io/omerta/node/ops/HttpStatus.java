@@ -82,7 +82,7 @@ public final class HttpStatus implements Closeable {
         return new HttpStatus(server, clients);
     }
 
-    /** Also serves a page at {@code /}. Host names are refused, or a web site could read the page by DNS rebinding. */
+    /** Also serves a page at {@code /}, to this computer only. Host names are refused, or a web site could read the page by DNS rebinding. */
     public HttpStatus withPage(Supplier<String> html) {
         server.createContext("/", exchange -> {
             if (!exchange.getRequestURI().getPath().equals("/")) {
@@ -90,9 +90,13 @@ public final class HttpStatus implements Closeable {
             } else if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
                 exchange.getResponseHeaders().set("Allow", "GET, HEAD");
                 answer(exchange, 405, "this page is read-only\n");
-            } else if (!String.valueOf(exchange.getRequestHeaders().getFirst("Host"))
-                    .matches("(?i)(localhost|[0-9.]+|\\[[0-9a-f:.]+])(:[0-9]+)?")) {
-                answer(exchange, 403, "open this page by IP address or as localhost\n");
+            } else if (!exchange.getRemoteAddress().getAddress().isLoopbackAddress()
+                    || !String.valueOf(exchange.getRequestHeaders().getFirst("Host"))
+                            .matches("(?i)(localhost|[0-9.]+|\\[[0-9a-f:.]+])(:[0-9]+)?")) {
+                answer(
+                        exchange,
+                        403,
+                        "this page is served only as localhost; from elsewhere, forward the port with ssh -L\n");
             } else {
                 exchange.getResponseHeaders()
                         .set(

@@ -8,7 +8,6 @@ import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.Order;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.QemuMachines;
-import io.omerta.node.platform.Architecture;
 import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
@@ -49,9 +48,9 @@ public final class Landlord implements AutoCloseable {
     }
 
     private final Supplier<OfferTerms> terms;
-    private final Capacity capacity;
+    private final Admission admission;
     private final ImageStore images;
-    private final QemuCheck check;
+
     private final PartFetch fetch;
 
     private final Promises promises = new Promises();
@@ -77,10 +76,10 @@ public final class Landlord implements AutoCloseable {
      * @param terms as they are now
      */
     Landlord(Supplier<OfferTerms> terms, QemuCheck check, ImageStore images, Asking asking, Capacity capacity) {
-        this.capacity = capacity;
+        this.admission = new Admission(check, capacity, images, promises);
         this.images = images;
         this.terms = terms;
-        this.check = check;
+
         this.fetch = new PartFetch(images, asking, System::nanoTime);
     }
 
@@ -124,39 +123,8 @@ public final class Landlord implements AutoCloseable {
         return Objects.equals(consumer, owner) ? terms.get().forOwner() : terms.get();
     }
 
-    /** Older programs read only the price of the largest VM, know no free leases, and take every offer for amd64. */
     private synchronized Note offer(PeerId from, Note question) {
-        OfferTerms offered = termsFor(from);
-        if (!offered.excludes(from).isEmpty()) {
-            return Note.refusal(offered.excludes(from));
-        }
-        boolean isAmd64 = check.architecture() == Architecture.AMD64;
-        if (!isAmd64 && !question.truth("architectures")) {
-            return Note.refusal("it runs only " + check.architecture().word());
-        }
-        boolean isFree = question.truth("leases") && offered.isFreeFor(from);
-        QemuMachines.Speed known = speed.get();
-        long free = Math.min(offered.count() - promises.taken(), capacity.places(promises.promised()));
-        MachineSize largest = capacity.without(images, promises.promised()).stock(offered.size(), promises.promised());
-        return Note.about("offer")
-                .with("accelerator", known.accelerator())
-                .with("architecture", check.architecture().word())
-                .with("boot_millis", known.bootMillis())
-                .with("cloud", new Value.Bool(isAmd64))
-                .with("free", Math.max(0, free))
-                .with("cpus", largest.cpus())
-                .with("memory", largest.memoryBytes())
-                .with("scratch", largest.scratchBytes())
-                .with("hours", offered.hours())
-                .with("seconds_left", offered.availability().secondsLeft())
-                .with("micros_per_hour", isFree ? 0 : offered.price().microsFor(largest))
-                .with("base_micros", offered.price().baseMicros())
-                .with("cpu_micros", offered.price().cpuMicros())
-                .with("gib_micros", offered.price().gibMicros())
-                .with("lease", new Value.Bool(isFree))
-                .with("networks", Value.Bool.TRUE)
-                .with("renews", new Value.Bool(offered.renews()))
-                .with("confined", new Value.Bool(check.weakness().isEmpty()));
+        return admission.offer(from, question, termsFor(from), speed.get());
     }
 
     /** Whether a peer gets an offer now. */
@@ -210,41 +178,7 @@ public final class Landlord implements AutoCloseable {
         if (promises.get(session) != null || rentals.isRenewal(session)) {
             return "there is a VM for this session already";
         }
-        if (order.image().architecture() != check.architecture()) {
-            return "it runs " + check.architecture().word() + ", and the image is for "
-                    + order.image().architecture().word();
-        }
-        String unfit = offered.refusal(order, capacity.limit(offered.size()));
-        if (!unfit.isEmpty()) {
-            return unfit;
-        }
-        if (question.number("seconds") > offered.hours() * HOUR_SECONDS) {
-            return "its sessions last at most " + offered.hours() + " h";
-        }
-        if (question.number("seconds") > offered.seconds()) {
-            return "it closes in " + offered.seconds() / 60 + " min";
-        }
-        long price = question.number("micros_per_hour");
-        long asked = offered.price().microsFor(order.size());
-        if (price == 0 ? !offered.isFreeFor(from) : price < asked || asked == 0) {
-            return "its price is " + Amount.text(asked) + " credits an hour";
-        }
-        if (promises.taken() >= offered.count()) {
-            return "all of its VMs are taken";
-        }
-        return capacity.makeRoom(order, promises.promised(), images);
-    }
-
-    /** A renewal needs no further place, but the VM must fit what is offered now. */
-    private String refusesRenewal(Promise promise, OfferTerms offered) {
-        PeerId consumer = promise.order.consumer();
-        boolean isSameKind = promise.microsPerHour == 0 ? offered.isFreeFor(consumer) : offered.microsPerHour() > 0;
-        return offered.renews()
-                        && offered.excludes(consumer).isEmpty()
-                        && isSameKind
-                        && promises.present().size() <= offered.count()
-                ? offered.refusal(promise.order, capacity.limit(offered.size()))
-                : "it does not renew this rental";
+        return admission.refusal(from, order, question, offered);
     }
 
     private synchronized Note lease(PeerId from, Note question) {
@@ -264,7 +198,7 @@ public final class Landlord implements AutoCloseable {
         return leases.keep(
                 machine,
                 seconds,
-                refusesRenewal(promise, offered).isEmpty() ? offered.seconds() : 0,
+                admission.refusesRenewal(promise, offered).isEmpty() ? offered.seconds() : 0,
                 nowMillis.getAsLong());
     }
 
@@ -295,7 +229,7 @@ public final class Landlord implements AutoCloseable {
             return RenewalOffers.refusal("it has no such VM of yours");
         }
         OfferTerms offered = termsFor(from);
-        String refusal = refusesRenewal(promise, offered);
+        String refusal = admission.refusesRenewal(promise, offered);
         return refusal.isEmpty()
                 ? renewals.reserve(promise.order, machine, session, question.number("micros_per_hour"), offered)
                 : RenewalOffers.refusal(refusal);

@@ -1,14 +1,10 @@
 package io.omerta.node.rent;
 
-import io.omerta.node.compute.Machines;
-import io.omerta.node.compute.ProcessMachines;
-import io.omerta.node.compute.Rentals;
 import io.omerta.node.egress.Names;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.QemuCheck;
-import io.omerta.node.machine.QemuMachines;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.platform.Architecture;
@@ -23,7 +19,6 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +32,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -97,18 +91,15 @@ public final class Office implements ComputePort, AutoCloseable {
     private static final int ANSWERS_AT_ONCE = 4;
 
     private final Setup setup;
-    private final SharedImage sharedImage;
+
     private final ImageStore images;
     private final Tunnels tunnels;
-    private final ProcessMachines processes;
-    private final @Nullable QemuMachines qemu;
-    private final @Nullable Landlord landlord;
-    private final @Nullable Rentals rentals;
+    private final Hosting hosting;
     private final ExecutorService answering = Executors.newFixedThreadPool(ANSWERS_AT_ONCE, task -> daemon(task));
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> daemon(task));
-    private volatile LongSupplier nowMillis = System::currentTimeMillis;
+
     private volatile @Nullable PeerId self;
-    private volatile boolean takesOnlyLeases;
+
     private boolean isClosed;
     private volatile @Nullable UdpMesh mesh;
     private volatile @Nullable Tenant tenant;
@@ -120,37 +111,20 @@ public final class Office implements ComputePort, AutoCloseable {
 
         this.images = new ImageStore(setup.folder().resolve("images"));
         images.forgetHalfReceived();
-        this.sharedImage = new SharedImage(images, setup.architecture(), setup.log());
+
         this.tunnels = new Tunnels(this::carry);
-        Files.deleteIfExists(diskDraft());
-        if (setup.kind() == Kind.QEMU) {
-            QemuCheck check = QemuCheck.find(setup.architecture());
-            Landlord mine = new Landlord(setup.offered(), check, images, this::ask, Capacity.ofThisComputer(images));
-            this.qemu = new QemuMachines(check, tunnels, images, mine::order);
-            this.landlord = mine;
-        } else {
-            this.qemu = null;
-            this.landlord = null;
-        }
-        this.processes =
-                new ProcessMachines(() -> setup.offered().get().availability().isOpen()
-                        ? setup.offered().get().count()
-                        : 0);
-        this.rentals = setup.kind() == Kind.NONE ? null : rentals(qemu == null ? processes : qemu);
-        if (rentals != null) {
-            book.listen(rentals);
-        }
-        if (landlord != null && rentals != null && qemu != null) {
-            landlord.open(rentals, qemu::console, qemu::speed);
-        }
-    }
-
-    private Path diskDraft() {
-        return setup.folder().resolve("machines").resolve("disk.draft");
-    }
-
-    private Rentals rentals(Machines machines) throws IOException {
-        return new Rentals(machines, setup.folder().resolve("machines"), this::isConnected, setup.log());
+        this.hosting = new Hosting(
+                new Hosting.Ports(
+                        setup.folder().resolve("machines"),
+                        setup.offered(),
+                        images,
+                        tunnels,
+                        this::ask,
+                        this::isConnected,
+                        setup.log()),
+                setup.kind() != Kind.NONE,
+                setup.kind() == Kind.QEMU ? QemuCheck.find(setup.architecture()) : null,
+                book);
     }
 
     private static Thread daemon(Runnable task) {
@@ -193,7 +167,7 @@ public final class Office implements ComputePort, AutoCloseable {
 
     /** Hears what a link tells another listener, and turns away locks that would not be served. */
     public LinkListener before(LinkListener next) {
-        return new Doorman(next, this::refusesLock, this::refusesAmount, setup.log()) {
+        return new Doorman(next, hosting::refusesLock, hosting::refusesAmount, setup.log()) {
             @Override
             public void joined(PeerId peer) {
                 tunnels.connected(peer, true);
@@ -208,43 +182,13 @@ public final class Office implements ComputePort, AutoCloseable {
         };
     }
 
-    private String refusesLock(PeerId from, Hash session, long amountMicros, long microsPerHour) {
-        if (rentals == null) {
-            return "this node rents out no VMs";
-        }
-        if (microsPerHour == 0) {
-            return "it pays nothing";
-        }
-        return landlord == null
-                ? refusesProcess(from, session)
-                : landlord.refusesLock(from, session, amountMicros, microsPerHour);
-    }
-
-    /** Processes are not reserved, so there is no landlord who has looked at the offer. */
-    private String refusesProcess(PeerId consumer, Hash session) {
-        if (!setup.offered().get().serves(consumer)) {
-            return "machines.consumers does not name it";
-        }
-        if (setup.offered().get().microsPerHour() == 0) {
-            return "a price of 0 needs machines.kind qemu";
-        }
-        return processes.hasRoom(session) ? "" : "all VMs are taken";
-    }
-
-    private String refusesAmount(Hash session, long amountMicros) {
-        return landlord == null ? "" : landlord.refusesAmount(session, amountMicros);
-    }
-
     /**
      * Begins, when the peer has repeated its journal and the mesh is open.
      *
      * @param socket by which the owner's commands come
      */
     public synchronized void serve(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
-        if (rentals != null) {
-            rentals.serve(peer::command);
-        }
-        takesOnlyLeases = false;
+        hosting.serve(peer::command);
         if (tenant == null && !isClosed) {
             openDesk(opened, peer, own, socket);
         }
@@ -255,12 +199,12 @@ public final class Office implements ComputePort, AutoCloseable {
      * Does nothing while paid rentals are on record, since only the peer knows their state.
      */
     public synchronized void serveAlone(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
-        if (landlord != null
+        if (setup.kind() == Kind.QEMU
                 && tenant == null
                 && !isClosed
                 && Rented.readAll(setup.folder().resolve("rented")).stream()
                         .allMatch(rented -> rented.microsPerHour() == 0)) {
-            takesOnlyLeases = true;
+            hosting.takeOnlyLeases();
             openDesk(opened, peer, own, socket);
         }
     }
@@ -269,11 +213,7 @@ public final class Office implements ComputePort, AutoCloseable {
         mesh = opened;
         self = own;
         tunnels.loopBack(own);
-        nowMillis = peer::nowMillis;
-        if (landlord != null) {
-            landlord.belongTo(own);
-            landlord.goBy(peer::nowMillis);
-        }
+        hosting.belongTo(own, peer::nowMillis);
 
         Tenant mine = new Tenant(
                 new Tenant.Ports(
@@ -305,7 +245,7 @@ public final class Office implements ComputePort, AutoCloseable {
                 setup.log());
         jobs = ofOwner;
         forOwner.serves(new LocalApi(
-                socket, mine, ofOwner, new DeskCommands(mine, landlord, tunnels, ofOwner, this::troubles)));
+                socket, mine, ofOwner, new DeskCommands(mine, hosting.landlord(), tunnels, ofOwner, this::troubles)));
         var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
         unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
     }
@@ -324,13 +264,7 @@ public final class Office implements ComputePort, AutoCloseable {
             if (mine != null) {
                 mine.look();
             }
-            if (landlord != null && rentals != null) {
-                landlord.paidOut().forEach(rentals::end);
-                landlord.endLeases();
-            }
-            if (qemu != null && setup.offered().get().size().scratchBytes() > 0) {
-                qemu.stockDisk(diskDraft());
-            }
+            hosting.look();
         } catch (RuntimeException e) {
             setup.log().accept("rented VMs cannot be checked: " + e.getMessage());
         }
@@ -344,21 +278,7 @@ public final class Office implements ComputePort, AutoCloseable {
         try {
             Tenant mine = tenant;
             byte[] part = mine != null && mine.isReservingWith(from) ? PartFetch.answer(images, question) : null;
-            boolean isServed = landlord != null && landlord.serves(from);
-            if (part == null && isServed && question.about().equals("part")) {
-                part = sharedImage.piece(question);
-            }
-            if (part != null) {
-                return part;
-            }
-            if (isServed && question.about().equals("image")) {
-                return sharedImage.describe().encode();
-            }
-            if (takesOnlyLeases && question.number("micros_per_hour") > 0) {
-                return Note.refusal("it is starting").encode();
-            }
-            Note answer = landlord == null ? null : landlord.answer(from, question);
-            return (answer == null ? Note.refusal("it rents out no VMs") : answer).encode();
+            return part != null ? part : hosting.reply(from, question);
         } catch (IOException | RuntimeException e) {
             return Note.refusal(String.valueOf(e.getMessage())).encode();
         }
@@ -370,31 +290,31 @@ public final class Office implements ComputePort, AutoCloseable {
 
     /** Machines that run here. */
     public int size() {
-        return rentals == null ? 0 : rentals.size();
+        return hosting.size();
     }
 
     public List<HostedVm> hosted() {
-        return landlord == null ? List.of() : landlord.hosted();
+        return hosting.hosted();
     }
 
     /** The hosted VM that a session pays for. */
     public Hash machineOf(Hash session) {
-        return rentals == null ? session : rentals.machineOf(session);
+        return hosting.machineOf(session);
     }
 
     /** What keeps real machines in their place here, if any are rented out. */
     public Optional<String> confinement() {
-        return Optional.ofNullable(qemu).map(QemuMachines::confinement);
+        return hosting.confinement();
     }
 
     /** What could not be removed, in words. */
     public List<String> troubles() {
-        return rentals == null ? List.of() : rentals.troubles();
+        return hosting.troubles();
     }
 
     @Override
     public Optional<Signature> answer(Hash session, ByteString nonce) {
-        return rentals == null ? Optional.empty() : rentals.answer(session, nonce);
+        return hosting.answer(session, nonce);
     }
 
     @Override
@@ -406,16 +326,12 @@ public final class Office implements ComputePort, AutoCloseable {
 
     @Override
     public boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
-        return rentals != null
-                && (landlord == null
-                        ? refusesProcess(consumer, session).isEmpty()
-                        : landlord.awaits(session, consumer, untilMillis - nowMillis.getAsLong()));
+        return hosting.hasRoom(session, consumer, untilMillis);
     }
 
     @Override
     public OptionalLong hourlyMicros(Hash session, PeerId consumer) {
-        OptionalLong promised = landlord == null ? OptionalLong.empty() : landlord.promisedPrice(session, consumer);
-        return OptionalLong.of(promised.orElse(setup.offered().get().microsPerHour()));
+        return hosting.hourlyMicros(session, consumer);
     }
 
     /** Nobody can look into a machine but its consumer. */
@@ -426,9 +342,7 @@ public final class Office implements ComputePort, AutoCloseable {
 
     /** To be called when the node is told to stop, while it can still speak. */
     public void rest() {
-        if (rentals != null) {
-            rentals.rest();
-        }
+        hosting.rest();
     }
 
     @Override
@@ -436,10 +350,11 @@ public final class Office implements ComputePort, AutoCloseable {
         synchronized (this) {
             isClosed = true;
         }
-        sharedImage.close();
+
         clock.shutdownNow();
         answering.shutdownNow();
-        try (tunnels) {
+        try (tunnels;
+                hosting) {
             if (jobs != null) {
                 jobs.close();
             }
@@ -448,15 +363,6 @@ public final class Office implements ComputePort, AutoCloseable {
             }
             if (tenant != null) {
                 tenant.close();
-            }
-            if (landlord != null) {
-                landlord.close();
-            }
-            if (qemu != null) {
-                qemu.close();
-            }
-            if (rentals != null) {
-                rentals.close();
             }
         }
     }

@@ -6,7 +6,6 @@ import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.host.GuardedClock;
 import io.omerta.node.host.HostClock;
-import io.omerta.node.host.HostListener;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.link.LinkListener;
@@ -24,12 +23,10 @@ import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.node.supply.Steward;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.gossip.GossipRefusal;
-import io.omerta.protocol.host.Rejection;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.peer.Recollection;
 import io.omerta.protocol.wire.PeerId;
-import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -65,9 +62,9 @@ public final class RunningNode implements AutoCloseable {
     private final EventLog log;
     private final GuardedClock clock;
     private final PrometheusRegistry registry = new PrometheusRegistry();
-    private final Counter rejections = NodeMetrics.rejections(registry);
+
     private final SessionBook book = new SessionBook();
-    private final CompletableFuture<Optional<NodeRefusedException>> ended = new CompletableFuture<>();
+    private final NodeEnd ended = new NodeEnd(NodeMetrics.rejections(registry));
     private final long beganMillis = System.currentTimeMillis();
     private final PeerNames names;
     private final Neighbours neighbours;
@@ -125,7 +122,7 @@ public final class RunningNode implements AutoCloseable {
                     config.get(ConfigKey.RECORDING) ? opened(PeerSetup.recorder(folder, config)) : null,
                     office,
                     clock,
-                    new Ears());
+                    ended);
             if (folder.origin().isCopy()) {
                 Steward.requireConfirmation(folder.supply());
             }
@@ -139,7 +136,7 @@ public final class RunningNode implements AutoCloseable {
                     clock,
                     () -> asking.isDone() && asking.join().confirm(),
                     () -> acting.complete(null),
-                    this::end));
+                    ended::end));
             NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
             this.succession = new Succession(beganMillis, beginning.patience().copyMillis());
             this.gate = peer.connect(listener -> new ReturnGate<>(gateSetup(self), listener, this::openMesh));
@@ -189,17 +186,12 @@ public final class RunningNode implements AutoCloseable {
         }
     }
 
-    private void end(NodeRefusedException why) {
-        ended.complete(Optional.of(why));
-    }
-
     private void doubt() {
-        end(beginning.doubt());
+        ended.end(beginning.doubt());
     }
 
     private ReturnGate.Setup gateSetup(LivePeer.Self self) {
-        return new ReturnGate.Setup(
-                self.identity(), beginning.patience(), start.clock(), peer, this::doubt, new Ears());
+        return new ReturnGate.Setup(self.identity(), beginning.patience(), start.clock(), peer, this::doubt, ended);
     }
 
     private void meetTwin(Neighbours.Twin twin) {
@@ -208,7 +200,7 @@ public final class RunningNode implements AutoCloseable {
                 boolean wasAway = gate.wasAwaySince(twin.beganMillis());
                 succession
                         .ending(twin, peer.listening().isEmpty(), wasAway, peer.nowMillis())
-                        .ifPresent(why -> end(beginning.giveWay(why)));
+                        .ifPresent(why -> ended.end(beginning.giveWay(why)));
             }
             return true;
         });
@@ -228,7 +220,7 @@ public final class RunningNode implements AutoCloseable {
                 office.serveAlone(mesh, peer, identity.peerId(), folder().machineSocket());
             }
         } catch (IOException e) {
-            end(NodeRefusedException.of(FileTrouble.describe(e), e, FileTrouble.isPassing(e)));
+            ended.end(NodeRefusedException.of(FileTrouble.describe(e), e, FileTrouble.isPassing(e)));
         }
     }
 
@@ -387,7 +379,7 @@ public final class RunningNode implements AutoCloseable {
 
     /** Lets {@link #awaitEnd} return. */
     public void stop() {
-        ended.complete(Optional.empty());
+        ended.stop();
     }
 
     /**
@@ -397,14 +389,7 @@ public final class RunningNode implements AutoCloseable {
      * @throws IllegalStateException with the cause if that is a fault of the program
      */
     public void awaitEnd() throws InterruptedException {
-        try {
-            Optional<NodeRefusedException> why = ended.get();
-            if (why.isPresent()) {
-                throw why.get();
-            }
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("the node has stopped after an internal error", e.getCause());
-        }
+        ended.await();
     }
 
     /** Stops at once, as in a crash. */
@@ -432,26 +417,6 @@ public final class RunningNode implements AutoCloseable {
                 part.close();
             } catch (Exception e) {
                 log.warn("cannot be closed", "what", part.getClass().getSimpleName(), "why", "" + e.getMessage());
-            }
-        }
-    }
-
-    private final class Ears implements HostListener {
-        @Override
-        public void rejected(Rejection rejection) {
-            rejections.labelValues(rejection.label()).inc();
-            if (rejection == Rejection.ENTRY_TOO_LARGE) { // which ends the host
-                failed(new IllegalStateException(rejection.label()));
-            }
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            if (cause instanceof JournalException journal) {
-                end(NodeRefusedException.of(
-                        "the node cannot go on: " + cause.getMessage(), cause, journal.isPassing()));
-            } else {
-                ended.completeExceptionally(cause);
             }
         }
     }

@@ -95,7 +95,9 @@ class ProvidingIT {
         } else {
             assumeTrue("all".equals(System.getProperty("omerta.machines")), "needs -Domerta.machines=all");
         }
-        network.configure("ann", "{kind: qemu, price: 5, consumers: [], architecture: " + architecture.word() + "}");
+        network.configure(
+                "ann",
+                "{kind: qemu, price: 5, own_use: true, consumers: [], architecture: " + architecture.word() + "}");
         edit("ann", "start: {listen: 0}", "");
         network.start("ann");
         network.await("it serves itself", () -> machine("ann", "list").status() == 0);
@@ -107,7 +109,7 @@ class ProvidingIT {
 
         assertEquals(architecture.kernelName(), inVm(id, "uname -m"));
         assertTrue(network.running("ann").peer().listening().isPresent(), "its peer still signs nothing");
-        offer("own_use: false");
+        offer("price: 5");
         assertFalse(machine("ann", "offers --json").succeeded().contains(network.key("ann")));
     }
 
@@ -252,6 +254,7 @@ class ProvidingIT {
         network.run("eve", "init", "--share", "0.5").succeeded();
 
         NodeConfig bob = NodeConfig.read(network.folder("bob").config());
+        assertTrue(bob.get(ConfigKey.MACHINES_OWN_USE));
         assertEquals("null", bob.get(ConfigKey.NAME));
         assertEquals(0, bob.get(ConfigKey.MACHINES_PRICE));
         assertEquals(500_000, NodeConfig.read(network.folder("eve").config()).get(ConfigKey.MACHINES_PRICE));

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -150,7 +151,15 @@ class TwoFriendsIT {
         while (vm.stream().anyMatch(process -> process.info().command().isPresent())) {
             Thread.sleep(50);
         }
+        Files.writeString(
+                folder.resolve("ann/omerta.yaml"), "admin: {http: '0.0.0.0:9464'}", StandardOpenOption.APPEND);
         run("ann", "omerta node start --detach");
+        String get =
+                "bash -c 'exec 3<>/dev/tcp/$0/9464; printf \"GET / HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n\" >&3; cat <&3' ";
+        assertTrue(run("ann", get + "127.0.0.1").contains("Earned"));
+        assertTrue(
+                run("bob", get + Spaces.PROVIDER).startsWith("HTTP/1.1 403"),
+                "balances are not shown to other computers");
         try (Stream<Path> left = Files.list(folder.resolve("ann/machines"))) {
             assertEquals(List.of(), left.filter(Files::isDirectory).toList());
         }
