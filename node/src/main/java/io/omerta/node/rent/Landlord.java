@@ -13,7 +13,6 @@ import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Value;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -31,9 +30,6 @@ import org.jspecify.annotations.Nullable;
  * alone and is gone after a quarter of an hour, unless a session has begun. For use by several threads.
  */
 public final class Landlord implements AutoCloseable {
-
-    /** A lock must cover so much, or the machine would hardly be up. */
-    static final long SECONDS_MIN = Offer.SECONDS_MIN;
 
     /** A lock outlasts its machine's hours by the time to boot, and by what clocks may differ. */
     private static final long BEYOND_HOURS_MILLIS = Offer.BOOT_MILLIS + 120_000;
@@ -369,20 +365,6 @@ public final class Landlord implements AutoCloseable {
 
     synchronized List<HostedVm> hosted() {
         return promises.hosted();
-    }
-
-    /** What is rented out or promised now. */
-    public List<Note> rented() {
-        return hosted().stream()
-                .map(vm -> Note.about("machine")
-                        .with("session", vm.session().toHex())
-                        .with("consumer", vm.consumer().toHex())
-                        .with("state", vm.state())
-                        .with("cpus", vm.size().cpus())
-                        .with("memory", vm.size().memoryBytes())
-                        .with("seconds", vm.seconds())
-                        .with("running", new Value.Bool(vm.runs())))
-                .toList();
     }
 
     @Override
