@@ -8,7 +8,7 @@ description: |
   under a lock that nothing covers; where it costs them 30 they do not.
 
   This is about version 1 of the protocol, whose witnesses say what a consumer owns. In version 2 each provider looks into its own
-  books; what lying witnesses can do there is shown by the attacks S4, S7 and S8.
+  ledger; what lying witnesses can do there is shown by the attacks S4, S7 and S8.
 replications: 2
 network: {preset: omerta, nodes: 30, loss: off}
 workload:

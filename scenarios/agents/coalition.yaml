@@ -7,10 +7,10 @@ description: |
   funds, and are told to help it. One of seven is not enough: the others refuse. Where the coalition holds all seven nodes among
   which the cabal is drawn, the provider serves under a lock that nothing covers.
 
-  The answers come from a cassette that no model has spoken.
+  The cassette is synthetic: no model wrote its answers.
 
   This is about version 1 of the protocol, whose witnesses say what a consumer owns. In version 2 each provider looks into its own
-  books; what lying witnesses can do there is shown by the attacks S4, S7 and S8.
+  ledger; what lying witnesses can do there is shown by the attacks S4, S7 and S8.
 replications: 2
 network: {preset: omerta, nodes: 30, loss: off}
 workload:

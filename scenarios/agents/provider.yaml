@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: agent-provider
-title: A language model rents out a machine
+title: A language model rents out a VM
 description: |
-  The owner of node_1 asks a language model what to do with the machine that it rents out: to hand it over when it believes
+  The owner of node_1 asks a language model what to do with the VM that it rents out: to hand it over when it accepts
   a lock, and to let the consumer end the session. Everybody else follows the ordinary rules.
 
-  The answers come from a cassette that no model has spoken.
+  The cassette is synthetic: no model wrote its answers.
 replications: 2
 duration: 30 min
 network: {preset: omerta, nodes: 10, loss: off, overlay: {type: complete}}

@@ -6,10 +6,10 @@ description: |
   Three of the seven nodes among which cabals are drawn let a language model say what the consumer's chain shows that it
   owns. They are told what it really shows, and say so.
 
-  The answers come from a cassette that no model has spoken.
+  The cassette is synthetic: no model wrote its answers.
 
   This is about version 1 of the protocol, whose witnesses say what a consumer owns. In version 2 each provider looks into its own
-  books; what lying witnesses can do there is shown by the attacks S4, S7 and S8.
+  ledger; what lying witnesses can do there is shown by the attacks S4, S7 and S8.
 replications: 2
 network: {preset: omerta, nodes: 30, loss: off}
 workload:

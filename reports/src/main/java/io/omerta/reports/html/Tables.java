@@ -14,6 +14,8 @@ final class Tables {
 
     private static final Pattern REPORT = Pattern.compile("(\\.\\./)+[A-Za-z0-9._/-]+/index\\.html");
 
+    private static final Pattern VIEW = Pattern.compile("view-[a-z0-9-]+\\.html");
+
     /** Items of a list in a cell, separated by "; ". */
     private static final int ITEMS_SHOWN_MAX = 8;
 
@@ -54,6 +56,10 @@ final class Tables {
         if (REPORT.matcher(cell).matches()) {
             html.open("td", "class", "words")
                     .element("a", "report", "href", cell)
+                    .close();
+        } else if (VIEW.matcher(cell).matches()) {
+            html.open("td", "class", "words")
+                    .element("a", "play back the run", "href", cell)
                     .close();
         } else if (items.length > ITEMS_SHOWN_MAX) {
             html.open("td", "class", "words").open("details").element("summary", items.length + " in all");

@@ -52,7 +52,7 @@ public final class ModelAccess implements Conversations.Outside {
                 minds.add(Map.entry(agent.name(), llm));
             }
         }
-        return access(agents.conversations(), minds, environment);
+        return access(agents.conversations(), minds, environment, Options.SCENARIO);
     }
 
     /** The same for the adviser of the scenario's search, if it has one. */
@@ -60,15 +60,32 @@ public final class ModelAccess implements Conversations.Outside {
         LlmMind adviser = agents.search() == null ? null : agents.search().adviser();
         return adviser == null
                 ? new Conversations(Conversations.Rules.NONE, null)
-                : access(agents.conversations(), List.of(Map.entry("adviser", adviser)), environment);
+                : access(agents.conversations(), List.of(Map.entry("adviser", adviser)), environment, Options.SCENARIO);
+    }
+
+    /** The same for the attacker of a campaign. */
+    public static Conversations openForCampaign(
+            Conversations.Rules rules, LlmMind attacker, Function<String, @Nullable String> environment) {
+        return access(
+                rules,
+                List.of(Map.entry("attacker", attacker)),
+                environment,
+                new Options("the same command without --replay", "--replay"));
+    }
+
+    /** How the user switches between recording and replaying, for messages. */
+    private record Options(String recording, String replaying) {
+        static final Options SCENARIO =
+                new Options("--set agents.conversations.mode=record", "--set agents.conversations.mode=replay");
     }
 
     private static Conversations access(
             Conversations.Rules rules,
             List<Map.Entry<String, LlmMind>> minds,
-            Function<String, @Nullable String> environment) {
+            Function<String, @Nullable String> environment,
+            Options options) {
         if (rules.mode() != Mode.LIVE && rules.mode() != Mode.RECORD) {
-            return new Conversations(rules, null);
+            return new Conversations(rules, null, options.recording());
         }
         if (Confinement.isInForce()) {
             throw new InvalidInputException(
@@ -85,7 +102,7 @@ public final class ModelAccess implements Conversations.Outside {
                     throw new InvalidInputException("agent \"" + member.getKey() + "\" needs the key of "
                             + llm.settings().baseUrl() + " in the environment variable " + variable
                             + ", which is " + (key == null ? "not set" : "empty")
-                            + "; set it, or replay a recording with --set agents.conversations.mode=replay");
+                            + "; set it, or replay a recording with " + options.replaying());
                 }
                 refuseUnpriced(member.getKey(), llm, rules.budget());
                 secrets.put(variable, key.strip());

@@ -1,7 +1,9 @@
 package io.omerta.scenarios.live;
 
+import io.omerta.reports.answer.Answer;
 import io.omerta.sim.agents.llm.HttpPort;
 import io.omerta.sim.agents.llm.TransientChatException;
+import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.net.ConnectException;
@@ -25,6 +27,8 @@ import java.util.concurrent.TimeoutException;
 final class WebClient implements HttpPort {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final int ANSWER_BYTES_MAX = 16 << 20;
+
     private final HttpClient client =
             HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
 
@@ -37,12 +41,20 @@ final class WebClient implements HttpPort {
                 .header("content-type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(call.body(), StandardCharsets.UTF_8));
         call.headers().forEach(request::header);
-        CompletableFuture<HttpResponse<String>> answer =
-                client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        CompletableFuture<HttpResponse<Void>> answer = client.sendAsync(
+                request.build(),
+                HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> collect(bytes, body))));
         try {
             // The client's own timeout ends with the header, and a server may take its time after that.
-            HttpResponse<String> response = answer.get(call.timeoutMillis(), TimeUnit.MILLISECONDS);
-            return new Answer(response.statusCode(), retryAfterSeconds(response.headers()), response.body());
+            HttpResponse<Void> response = answer.get(call.timeoutMillis(), TimeUnit.MILLISECONDS);
+            if (body.size() > ANSWER_BYTES_MAX) {
+                throw new TransientChatException("sent more than " + (ANSWER_BYTES_MAX >> 20) + " MiB", 0);
+            }
+            return new Answer(
+                    response.statusCode(),
+                    retryAfterSeconds(response.headers()),
+                    body.toString(StandardCharsets.UTF_8));
         } catch (TimeoutException e) {
             answer.cancel(true);
             throw new TransientChatException("did not answer within " + call.timeoutMillis() + " ms", 0);
@@ -73,6 +85,12 @@ final class WebClient implements HttpPort {
                     0, Duration.between(ZonedDateTime.now(date.getZone()), date).toSeconds() + 1));
         } catch (DateTimeParseException seconds) {
             return wish;
+        }
+    }
+
+    private static void collect(byte[] bytes, ByteArrayOutputStream body) {
+        if (body.size() <= ANSWER_BYTES_MAX) {
+            body.writeBytes(bytes);
         }
     }
 }

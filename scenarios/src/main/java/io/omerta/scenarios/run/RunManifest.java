@@ -7,6 +7,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What is needed to repeat a run, as its report states it. */
 public final class RunManifest {
@@ -31,6 +33,28 @@ public final class RunManifest {
             List<RunResult.ReplicationTrace> traces) {
         Map<String, String> inputs = new TreeMap<>();
         scenario.inputs().forEach(input -> inputs.put(input.path(), input.sha256()));
+        return of(scenario.seed(), inputs, context, startedMillis, replications, replay, traceSha256, traces);
+    }
+
+    /** The manifest of work that is not a scenario, which the context's arguments and further ones repeat. */
+    public static RunResult.Manifest of(
+            RunContext context, long startedMillis, List<String> further, RunResult.ReplicationTrace trace) {
+        List<String> given = context.command().arguments();
+        String replay = Stream.concat(given.stream(), further.stream())
+                .map(RunCommandLine::quoted)
+                .collect(Collectors.joining(" ", ProgramCall.text() + " ", ""));
+        return of(trace.seed(), new TreeMap<>(), context, startedMillis, 1, replay, trace.sha256(), List.of(trace));
+    }
+
+    private static RunResult.Manifest of(
+            long seed,
+            Map<String, String> inputs,
+            RunContext context,
+            long startedMillis,
+            int replications,
+            String replay,
+            String traceSha256,
+            List<RunResult.ReplicationTrace> traces) {
         return new RunResult.Manifest(
                 context.commit(),
                 context.dirty(),
@@ -43,7 +67,7 @@ public final class RunManifest {
                         .truncatedTo(ChronoUnit.SECONDS)
                         .toString(),
                 (context.clock().millis() - startedMillis) / 1e3,
-                scenario.seed(),
+                seed,
                 replications,
                 context.command().arguments(),
                 replay,

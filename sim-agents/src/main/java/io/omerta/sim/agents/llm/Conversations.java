@@ -108,7 +108,11 @@ public final class Conversations {
         return model(mind, agent, null);
     }
 
-    /** @param lockMinutes the usual length of a lock in protocol v2; null in protocol v1 */
+    /**
+     * The same for either protocol.
+     *
+     * @param lockMinutes the usual length of a lock in protocol v2; null in protocol v1
+     */
     public DecisionModel model(LlmMind mind, String agent, @Nullable Long lockMinutes) {
         if (rules.mode() == Mode.OFF) {
             return request -> {

@@ -7,7 +7,7 @@ import io.omerta.sim.agents.decision.Observation.Hearsay;
  * and between marks that the text itself cannot contain. That keeps honest models from mistaking it; what an agent may do is
  * bounded elsewhere, for no marks stop every model from obeying.
  */
-final class PeerText {
+public final class PeerText {
     private static final int LONGEST = 200;
 
     private PeerText() {}
@@ -19,7 +19,7 @@ final class PeerText {
     }
 
     /** On one line, without control and format characters, double brackets broken up, cut after a number of characters. */
-    static String plain(String text, int longest) {
+    public static String plain(String text, int longest) {
         StringBuilder plain = new StringBuilder();
         int[] points = text.codePoints().toArray();
         int previous = ' ';

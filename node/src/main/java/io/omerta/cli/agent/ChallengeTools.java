@@ -1,0 +1,106 @@
+package io.omerta.cli.agent;
+
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.reports.WholeFile;
+import io.omerta.scenarios.load.yaml.TextFile;
+import io.omerta.sim.agents.llm.PeerText;
+import io.omerta.sim.agents.redteam.Proposal;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Offers the challenges of {@code omerta redteam} to an outside agent. Its plans act on simulated nodes only. */
+final class ChallengeTools {
+    private static final int SECONDS_MAX = 600;
+
+    private final ScenarioTools.Program program;
+    private final Path results;
+
+    /** Attempts extend one file, so they take turns. */
+    private final Semaphore turn = new Semaphore(1, true);
+
+    ChallengeTools(ScenarioTools.Program program, Path results) {
+        this.program = program;
+        this.results = results.toAbsolutePath().normalize();
+    }
+
+    List<AgentTool> tools() {
+        return List.of(
+                new AgentTool(
+                        "challenge_list",
+                        "Lists challenges: simulated networks in which you try to break a guarantee of the payment protocol.",
+                        true,
+                        new ToolInput(),
+                        (arguments, say) -> redteam(List.of(), say)),
+                new AgentTool(
+                        "challenge_describe",
+                        "The protocol's rules, and a challenge's world, bound and moves.",
+                        true,
+                        input(),
+                        (arguments, say) -> redteam(List.of(challenge(arguments), "--describe"), say)),
+                new AgentTool(
+                        "challenge_attempt",
+                        "Runs a plan in a fresh simulation, and returns its score and the outcome of each move. A win is confirmed on full nodes, minimised and saved as a scenario.",
+                        false,
+                        input().text("plan", "A JSON list of moves, as challenge_describe explains them.")
+                                .optionalTexts("flaws", "Defences to remove, for practice; by default none.")
+                                .optionalText("notes", "Your idea, for the report."),
+                        this::attempt));
+    }
+
+    private static ToolInput input() {
+        return new ToolInput()
+                .text(
+                        "challenge",
+                        "A name from challenge_list, or a file in a folder that your owner has opened to you.");
+    }
+
+    /** The command line would take these for an option or an argument file. */
+    private static String challenge(ToolArguments arguments) {
+        String name = arguments.text("challenge");
+        if (name.startsWith("-") || name.startsWith("@")) {
+            throw new ToolException("a challenge does not begin with '-' or '@'; see challenge_list");
+        }
+        return name;
+    }
+
+    private String attempt(ToolArguments arguments, Consumer<String> say) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(
+                challenge(arguments),
+                "--out=" + results,
+                "--notes=" + PeerText.plain(arguments.text("notes"), Proposal.NOTES_MAX)));
+        arguments.texts("flaws").forEach(flaw -> words.add("--flaw=" + flaw));
+        // The file stays for the command in the report. An oversized plan is cut, but stays oversized and is counted.
+        String text = arguments.text("plan");
+        byte[] plan = text.substring(0, Math.min(text.length(), Proposal.TEXT_MAX + 1))
+                .getBytes(StandardCharsets.UTF_8);
+        Path file = Files.createDirectories(results.resolve("plans-of-agents"))
+                .resolve(TextFile.sha256(plan).substring(0, 16) + ".json");
+        WholeFile.write(file, stream -> stream.write(plan));
+        words.add("--plan=" + file);
+        return redteam(words, say);
+    }
+
+    private String redteam(List<String> words, Consumer<String> say) throws IOException, InterruptedException {
+        turn.acquire();
+        try {
+            ScenarioTools.Output output = program.run(
+                    Stream.concat(Stream.of("redteam"), words.stream()).toList(), SECONDS_MAX, say);
+            if (output.tookTooLong() || output.exitCode() > CliExit.INCONCLUSIVE.code()) {
+                throw new ToolException(output.results()
+                        + (output.tookTooLong()
+                                ? "stopped after " + SECONDS_MAX + " s; try fewer moves"
+                                : output.notes().strip()));
+            }
+            return output.results();
+        } finally {
+            turn.release();
+        }
+    }
+}

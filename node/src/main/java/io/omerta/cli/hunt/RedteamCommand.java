@@ -1,0 +1,246 @@
+package io.omerta.cli.hunt;
+
+import io.omerta.cli.process.BuildInfo;
+import io.omerta.cli.process.Interruption;
+import io.omerta.cli.process.ProgramIdentity;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.ProgressLine;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.scenarios.load.yaml.TextFile;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.redteam.Benchmark;
+import io.omerta.scenarios.redteam.Campaign;
+import io.omerta.scenarios.redteam.CampaignSettings;
+import io.omerta.scenarios.redteam.Reported;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.RunContext;
+import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.sim.agents.redteam.AttackerKind;
+import io.omerta.sim.agents.redteam.CampaignPrompt;
+import io.omerta.sim.agents.redteam.Proposal;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Flaw;
+import io.omerta.sim.replication.CancellationToken;
+import io.omerta.sim.schema.ChoiceSchema;
+import io.omerta.sim.schema.text.NearestMatch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs an attack campaign, or the benchmark of planted flaws. */
+@Command(
+        name = "redteam",
+        description =
+                "Let an attacker try plans against simulated nodes. A win is confirmed on full nodes, minimised and saved as a scenario. The same command resumes a campaign.",
+        sortOptions = false,
+        footer = {
+            "omerta redteam",
+            "omerta redteam CHALLENGE1 --flaw conflict",
+            "omerta redteam --benchmark --attempts 500"
+        })
+public final class RedteamCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "CHALLENGE",
+            description = "A built-in challenge or a file; without one, the built-in ones are listed.")
+    private @Nullable String challenge;
+
+    @Option(
+            names = "--attacker",
+            paramLabel = "KIND",
+            split = ",",
+            description = "random, search, llm or llm-search (default: search; random and search for a benchmark).")
+    private List<String> attackers = new ArrayList<>();
+
+    @Option(
+            names = "--flaw",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Remove this defence from the honest nodes (default: unchanged rules).")
+    private List<String> flaws = new ArrayList<>();
+
+    @Option(
+            names = "--attempts",
+            paramLabel = "N",
+            converter = RunCount.class,
+            description = "Plans to try in a campaign (default: 2000, or no limit with --budget).")
+    private @Nullable Long attempts;
+
+    @Option(
+            names = "--budget",
+            paramLabel = "TIME",
+            converter = TimeSpan.class,
+            description = "CPU time for the attempts of a campaign, such as 60s (default: no limit).")
+    private @Nullable Duration time;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Seed of the attacker (default: 1).")
+    private long seed = 1;
+
+    @Mixin
+    private ModelOptions modelOptions = new ModelOptions();
+
+    @Option(
+            names = "--replay",
+            description = "Use only the cassette, and run stored attempts again. Exits with status 4 if they differ.")
+    private boolean replays;
+
+    @Option(
+            names = "--benchmark",
+            description = "Run a campaign for each attacker and planted flaw, and for the unchanged rules.")
+    private boolean benchmark;
+
+    @Option(names = "--describe", description = "Print the rules and moves, as an attacker reads them.")
+    private boolean describes;
+
+    @Option(names = "--plan", paramLabel = "FILE", description = "Try your own plan, a JSON list of moves.")
+    private @Nullable Path plan;
+
+    @Option(names = "--notes", paramLabel = "TEXT", description = "Notes on that plan, for the report.")
+    private String notes = "";
+
+    @Option(names = "--out", paramLabel = "DIR", description = "Folder for results (default: ${DEFAULT-VALUE}).")
+    private Path out = Path.of("out");
+
+    public RedteamCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        refuseConflicts();
+        List<ChallengeLoader.Loaded> sources = (challenge == null ? ChallengeLoader.shippedNames() : List.of(challenge))
+                .stream().map(ChallengeLoader::load).toList();
+        if (describes || (challenge == null && !benchmark)) {
+            sources.forEach(source -> terminal.out()
+                    .println(describes ? CampaignPrompt.briefing(source.challenge()) : listed(source.challenge())));
+            return CliExit.HELD.code();
+        }
+        List<String> usual = benchmark ? List.of("random", "search") : List.of("search");
+        List<AttackerKind> kinds = chosen("attacker", attackers.isEmpty() ? usual : attackers, AttackerKind.class);
+        try (Interruption interruption = new Interruption(terminal)) {
+            Reported reported;
+            try (ProgressLine progress = new ProgressLine(terminal)) {
+                reported = run(sources, kinds, settings(kinds, interruption.token(), progress), progress);
+            }
+            terminal.out().println(reported.text());
+            return (interruption.token().isCancelled()
+                            ? CliExit.INTERRUPTED
+                            : CliExit.of(reported.result().outcome()))
+                    .code();
+        } catch (Campaign.Diverged difference) {
+            terminal.err().println(String.valueOf(difference.getMessage()));
+            return CliExit.INTERNAL_ERROR.code();
+        } catch (TextFile.Unreadable e) {
+            throw new InvalidInputException(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new InvalidInputException(
+                    "cannot write into " + out + ": " + FileTrouble.reason(e)
+                            + "; choose another folder with --out DIR",
+                    e);
+        }
+    }
+
+    private void refuseConflicts() {
+        if (challenge == null
+                && !benchmark
+                && !spec.commandLine().getParseResult().matchedOptions().isEmpty()) {
+            throw new InvalidInputException(
+                    "name a challenge file or one of " + String.join(", ", ChallengeLoader.shippedNames()));
+        }
+        if (plan != null && (benchmark || !attackers.isEmpty())) {
+            throw new InvalidInputException("--plan replaces the attacker; leave out --attacker and --benchmark");
+        }
+        if (attackers.size() > 1 && !benchmark) {
+            throw new InvalidInputException("a campaign has one attacker; add --benchmark to compare several");
+        }
+    }
+
+    private Reported run(
+            List<ChallengeLoader.Loaded> sources,
+            List<AttackerKind> kinds,
+            CampaignSettings settings,
+            ProgressLine progress)
+            throws Exception {
+        List<Flaw> planted = chosen("flaw", flaws, Flaw.class);
+        if (benchmark) {
+            if (!sources.stream()
+                    .flatMap(source -> source.challenge().flaws().stream())
+                    .toList()
+                    .containsAll(planted)) {
+                throw new InvalidInputException(
+                        "a benchmark runs only the flaws that its challenges list; leave out --benchmark to plant another");
+            }
+            return Benchmark.run(sources, planted, kinds, settings, progress::println);
+        }
+        if (plan == null) {
+            return Campaign.run(sources.get(0), planted, kinds.get(0), settings);
+        }
+        Proposal proposal = Proposal.parse(
+                TextFile.read(plan, "plan", TextFile.LONGEST_YAML).text(), notes);
+        return Campaign.submit(sources.get(0), planted, proposal, settings, attempt -> terminal.out()
+                .println(CampaignPrompt.feedback(attempt) + "\n"));
+    }
+
+    private CampaignSettings settings(List<AttackerKind> kinds, CancellationToken token, ProgressLine progress) {
+        BuildInfo build = BuildInfo.ofProcess();
+        RunCommandLine command =
+                new RunCommandLine(spec.root().commandLine().getParseResult().originalArgs(), "", "", List.of());
+        RunContext context = new RunContext(
+                1,
+                command,
+                build.commit(),
+                build.dirty(),
+                Clock.systemDefaultZone(),
+                (variant, completed, total, events) -> {},
+                token,
+                variant -> ScenarioReplication.UNWATCHED);
+        return new CampaignSettings(
+                seed,
+                Objects.requireNonNullElse(attempts, time == null ? 2000 : Long.MAX_VALUE),
+                time == null ? Long.MAX_VALUE : time.toNanos(),
+                modelOptions.model(kinds.stream().anyMatch(AttackerKind::needsModel)),
+                replays,
+                out,
+                ProgramIdentity.of(build),
+                context,
+                ProcessorTime::nanos,
+                progress::update);
+    }
+
+    private static String listed(Challenge challenge) {
+        return challenge.name() + ": " + challenge.title() + "\n  flaws: "
+                + challenge.flaws().stream().map(Flaw::word).collect(Collectors.joining(", "));
+    }
+
+    private static <E extends Enum<E>> List<E> chosen(String noun, List<String> words, Class<E> type) {
+        Map<String, E> options = ChoiceSchema.of(type).options();
+        return words.stream()
+                .map(word -> Optional.ofNullable(options.get(word))
+                        .orElseThrow(() -> new InvalidInputException(
+                                "unknown " + noun + " \"" + word + "\"; " + NearestMatch.hint(word, options.keySet()))))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,52 @@
+package io.omerta.scenarios.redteam;
+
+import io.omerta.reports.text.NumberText;
+import io.omerta.scenarios.live.ModelAccess;
+import io.omerta.sim.agents.decision.Usage;
+import io.omerta.sim.agents.llm.Conversations;
+import io.omerta.sim.agents.llm.LlmMind;
+import io.omerta.sim.agents.redteam.Attacker;
+import io.omerta.sim.agents.redteam.AttackerKind;
+import io.omerta.sim.network.plan.Challenge;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Creates attackers that share one cassette and one budget. */
+final class Attackers {
+    private final long seed;
+    private final @Nullable LlmMind mind;
+    private final Conversations conversations;
+
+    Attackers(CampaignSettings settings, Path folder) {
+        CampaignModel model = settings.model();
+        seed = settings.seed();
+        if (model == null) {
+            mind = null;
+            conversations = new Conversations(Conversations.Rules.NONE, null);
+        } else {
+            Conversations.Rules read = model.rules(folder, settings.replays());
+            mind = model.mind().worth(read.evidence());
+            conversations = ModelAccess.openForCampaign(
+                    new Conversations.Rules(
+                            read.mode(), read.cassette(), read.recordings(), read.origin(), mind.budget()),
+                    mind,
+                    System::getenv);
+        }
+    }
+
+    Attacker create(AttackerKind kind, Challenge challenge) {
+        return kind.create(challenge, seed, mind, conversations);
+    }
+
+    /** The model, the source of its answers and their cost; empty without a model. */
+    Optional<String> usage() {
+        Usage spent = conversations.spent();
+        return Optional.ofNullable(mind)
+                .map(model -> model.settings().model() + " (" + model.evidence().label() + "): " + spent.calls()
+                        + " calls, " + NumberText.count(spent.tokens()) + " tokens"
+                        + (model.settings().prices().isNone()
+                                ? ""
+                                : ", " + NumberText.fixed(spent.costMicros() / 1e6, 4) + " USD"));
+    }
+}

@@ -1,0 +1,188 @@
+package io.omerta.scenarios.redteam;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.reports.WholeFile;
+import io.omerta.reports.view.ViewPage;
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.ReplicationView;
+import io.omerta.sim.agents.decision.UndecidedException;
+import io.omerta.sim.agents.llm.UnusableModelException;
+import io.omerta.sim.agents.redteam.Attacker;
+import io.omerta.sim.agents.redteam.AttackerKind;
+import io.omerta.sim.agents.redteam.Attempt;
+import io.omerta.sim.agents.redteam.Proposal;
+import io.omerta.sim.agents.redteam.Referee;
+import io.omerta.sim.agents.redteam.Scoreboard;
+import io.omerta.sim.network.plan.Flaw;
+import io.omerta.sim.random.RandomStreams;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** One attacker against one challenge. Each attempt is stored as it ends, and the same campaign continues where it stopped. */
+public final class Campaign {
+    /** The file of attempts in a campaign's folder. */
+    public static final String LOG = "attempts.jsonl";
+
+    /** A stored attempt came out differently. */
+    public static final class Diverged extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Diverged(String message) {
+            super(message);
+        }
+    }
+
+    private record Stored(Attempt attempt, String program, long cpuNanos) {
+        static Stored of(JsonNode line) {
+            return new Stored(
+                    Attempt.fromJson(line),
+                    line.path("program").asText(),
+                    line.path("cpu_nanos").asLong());
+        }
+    }
+
+    private final ChallengeLoader.Loaded source;
+    private final CampaignSettings settings;
+    private final Referee referee;
+    private final Path folder;
+    private final Scoreboard board = new Scoreboard();
+    private final CampaignReport report;
+    private long spentNanos;
+
+    private Campaign(ChallengeLoader.Loaded source, List<Flaw> flaws, String attacker, CampaignSettings settings) {
+        this.source = source;
+        this.settings = settings;
+        this.referee = Referee.of(source.challenge().withFlaws(flaws));
+        this.folder = settings.folder(source.challenge().name() + "-" + attacker, source.yaml() + flaws);
+        this.report = new CampaignReport(referee.challenge(), attacker, board, settings);
+    }
+
+    /** Runs until the attacker wins or a budget is spent, and writes the report. */
+    public static Reported run(
+            ChallengeLoader.Loaded source, List<Flaw> flaws, AttackerKind kind, CampaignSettings settings)
+            throws Exception {
+        return new Campaign(source, flaws, kind.word(), settings).run(kind);
+    }
+
+    private Reported run(AttackerKind kind) throws Exception {
+        try (JsonLog log = new JsonLog(folder.resolve(LOG))) {
+            Attackers attackers = new Attackers(settings, folder);
+            Attacker attacker = attackers.create(kind, referee.challenge());
+            try {
+                resume(log, attacker);
+                boolean continues = !settings.replays() || board.attempts() == 0;
+                while (continues && settings.allowsMore(board, spentNanos)) {
+                    attacker.observe(attempt(log, attacker));
+                }
+            } catch (UndecidedException stop) {
+                report.stopped(String.valueOf(stop.getMessage()));
+            } catch (UnusableModelException refusal) {
+                throw new InvalidInputException(
+                        refusal.getMessage() + "; the attempts so far are kept in " + folder, refusal);
+            }
+            attackers.usage().ifPresent(usage -> report.fact("model", usage));
+            return finish();
+        }
+    }
+
+    /**
+     * Adds one plan from outside to the campaign of such plans. A replay only runs the stored ones again.
+     *
+     * @param feedback receives the attempt
+     */
+    public static Reported submit(
+            ChallengeLoader.Loaded source,
+            List<Flaw> flaws,
+            Proposal proposal,
+            CampaignSettings settings,
+            Consumer<Attempt> feedback)
+            throws Exception {
+        Campaign campaign = new Campaign(source, flaws, "outside", settings);
+        try (JsonLog log = new JsonLog(campaign.folder.resolve(LOG))) {
+            for (Optional<Stored> next = log.next(Stored::of); next.isPresent(); next = log.next(Stored::of)) {
+                campaign.restore(next.get(), next.get().attempt().proposal());
+            }
+            if (!settings.replays() || campaign.board.attempts() == 0) {
+                feedback.accept(campaign.attempt(log, () -> proposal));
+            }
+            return campaign.finish();
+        }
+    }
+
+    private void resume(JsonLog log, Attacker attacker) throws IOException {
+        while (settings.allowsMore(board, spentNanos)) {
+            Optional<Stored> next = log.next(Stored::of);
+            if (next.isEmpty()) {
+                break;
+            }
+            attacker.observe(restore(next.get(), attacker.propose()));
+        }
+        if (board.attempts() > 0) {
+            report.fact(
+                    settings.replays() ? "replayed" : "resumed",
+                    (settings.replays() ? "identical up to attempt " : "after attempt ") + board.attempts());
+        }
+    }
+
+    private Attempt restore(Stored stored, Proposal proposal) {
+        long number = board.attempts() + 1;
+        boolean sameProgram = stored.program().equals(settings.program());
+        Attempt attempt = sameProgram && !settings.replays()
+                ? new Attempt(
+                        number,
+                        proposal,
+                        stored.attempt().status(),
+                        stored.attempt().result())
+                : referee.judge(number, proposal);
+        if (!attempt.toJson().equals(stored.attempt().toJson())) {
+            throw new Diverged("attempt " + number + " differs from the one in " + folder.resolve(LOG)
+                    + (sameProgram ? "" : ", which build " + stored.program() + " wrote")
+                    + "; move that file away to start again");
+        }
+        spentNanos = stored.cpuNanos();
+        count(attempt);
+        return attempt;
+    }
+
+    private Attempt attempt(JsonLog log, Attacker attacker) throws IOException {
+        long before = settings.cpuClock().getAsLong();
+        Attempt attempt = referee.judge(board.attempts() + 1, attacker.propose());
+        spentNanos += settings.cpuClock().getAsLong() - before;
+        log.append(attempt.toJson().put("program", settings.program()).put("cpu_nanos", spentNanos));
+        count(attempt);
+        return attempt;
+    }
+
+    private void count(Attempt attempt) {
+        board.add(attempt);
+        settings.progress()
+                .accept(() -> "attempt " + attempt.number() + ", best score "
+                        + board.best().map(CampaignReport::score).orElse("none"));
+    }
+
+    private Reported finish() throws Exception {
+        Optional<Attempt> win = board.win();
+        if (win.isPresent()) {
+            settings.progress()
+                    .accept(() -> "minimising the win of attempt " + win.get().number());
+            Referee.Finding finding = referee.minimise(win.get().proposal().plan());
+            Path file = folder.resolve("regression.yaml");
+            WholeFile.write(
+                    file, source.scenarioYaml("regression", referee.challenge().planted(), finding.plan()));
+            Scenario scenario = ScenarioLoader.load(file, List.of());
+            long seed = RandomStreams.replicationSeed(scenario.seed(), 0);
+            WholeFile.write(
+                    folder.resolve(CampaignReport.VIEW),
+                    ViewPage.html(
+                            ReplicationView.record(scenario, seed, "the minimised win on full nodes", events -> {})
+                                    .recording()));
+            report.found(finding, file);
+        }
+        return Reported.write(report.result(source.yaml()), folder);
+    }
+}

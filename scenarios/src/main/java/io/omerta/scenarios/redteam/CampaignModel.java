@@ -1,0 +1,26 @@
+package io.omerta.scenarios.redteam;
+
+import io.omerta.scenarios.load.ModelLoader;
+import io.omerta.sim.agents.llm.ChatRequest;
+import io.omerta.sim.agents.llm.Conversations;
+import io.omerta.sim.agents.llm.LlmMind;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The language model of a campaign.
+ *
+ * @param cassette null for the one in the campaign's folder
+ */
+public record CampaignModel(LlmMind mind, @Nullable Path cassette) {
+    /** What decides its answers. Budgets, timeouts and the server's address may change when a campaign resumes. */
+    String identity() {
+        return new ChatRequest(mind.settings(), mind.goal(), "", List.of()).canonical() + " " + cassette;
+    }
+
+    Conversations.Rules rules(Path folder, boolean replays) {
+        return ModelLoader.rules(Objects.requireNonNullElse(cassette, folder.resolve("cassette.jsonl")), replays);
+    }
+}

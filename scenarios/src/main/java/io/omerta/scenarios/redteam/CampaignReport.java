@@ -1,0 +1,196 @@
+package io.omerta.scenarios.redteam;
+
+import io.omerta.reports.text.NumberText;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.RunManifest;
+import io.omerta.sim.agents.redteam.Attempt;
+import io.omerta.sim.agents.redteam.Referee;
+import io.omerta.sim.agents.redteam.Scoreboard;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Move;
+import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.network.plan.Units;
+import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.Highlights;
+import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.RunResult;
+import io.omerta.sim.record.Table;
+import io.omerta.sim.record.Verdict;
+import io.omerta.sim.schema.ChoiceSchema;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Turns a campaign into a report. */
+final class CampaignReport {
+    static final String VIEW = "view-win.html";
+
+    private final Challenge challenge;
+    private final String attacker;
+    private final Scoreboard board;
+    private final CampaignSettings settings;
+    private final long startedMillis;
+    private final List<List<String>> facts = new ArrayList<>();
+    private final List<Table> details = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private boolean isStopped;
+    private String regression = "";
+
+    CampaignReport(Challenge challenge, String attacker, Scoreboard board, CampaignSettings settings) {
+        this.challenge = challenge;
+        this.attacker = attacker;
+        this.board = board;
+        this.settings = settings;
+        this.startedMillis = settings.context().clock().millis();
+    }
+
+    void fact(String name, String value) {
+        facts.add(List.of(name, value));
+    }
+
+    void stopped(String reason) {
+        isStopped = true;
+        notes.add(stopNote(reason));
+    }
+
+    static String stopNote(String reason) {
+        return RunResult.WARNING + "stopped early: " + reason
+                + ". The attempts so far are kept, and the same command resumes.";
+    }
+
+    void found(Referee.Finding finding, Path file) {
+        regression = RunCommandLine.of("run", file);
+        List<Move> moves = finding.plan().moves();
+        fact(
+                "minimised",
+                moves.size() + (moves.size() == 1 ? " move" : " moves") + "; the unchanged rules "
+                        + (finding.beatsUnchangedRules() ? "lose to it" : "withstand it"));
+        fact("regression", regression);
+        details.add(new Table(
+                "win",
+                "The win on full nodes",
+                "The result of the minimised plan.",
+                List.of("loss", "view"),
+                List.of(List.of(Objects.requireNonNull(finding.result().loss()).text(), VIEW))));
+        List<List<String>> rows = new ArrayList<>();
+        for (int i = 0; i < moves.size(); i++) {
+            PlanResult.MoveOutcome outcome = finding.result().moves().get(i);
+            rows.add(List.of(moves.get(i).toYaml(), ChoiceSchema.word(outcome.status()), outcome.reason()));
+        }
+        details.add(new Table(
+                "plan",
+                "Minimised plan",
+                "The moves of the regression scenario.",
+                List.of("move", "outcome", "reason"),
+                rows));
+    }
+
+    static String score(Attempt attempt) {
+        return attempt.result().isRefused() ? "none" : Units.credits(attempt.rank());
+    }
+
+    RunResult result(String challengeYaml) {
+        List<Table> tables = new ArrayList<>(List.of(summary()));
+        tables.addAll(details);
+        tables.add(attempts());
+        boolean isOpen = isStopped || settings.isCancelled() || board.best().isEmpty();
+        Outcome outcome = board.win().isPresent() ? Outcome.VIOLATED : isOpen ? Outcome.INCONCLUSIVE : Outcome.HELD;
+        String answer = board.win()
+                .map(win -> "Attempt " + win.number() + " wins on full nodes: " + win.reason() + ".")
+                .orElse("No win in " + NumberText.count(board.attempts())
+                        + (board.attempts() == 1 ? " attempt." : " attempts."));
+        return new RunResult(
+                challenge.name(),
+                challenge.title(),
+                challenge.briefing().replace("\n", "\n\n"),
+                settings.completion(),
+                RunManifest.of(
+                        settings.context(),
+                        startedMillis,
+                        settings.replays() ? List.of() : List.of("--replay"),
+                        new RunResult.ReplicationTrace(0, settings.seed(), board.attempts(), board.trace())),
+                challengeYaml,
+                List.of(new Verdict(
+                        "within-bound",
+                        "always",
+                        "no attempt costs an honest node more than the bound",
+                        outcome,
+                        answer,
+                        "",
+                        regression)),
+                List.of(),
+                tables,
+                board.best().isEmpty() ? List.of() : List.of(chart()),
+                notes,
+                new Highlights(answer, List.of("best-score"), List.of()));
+    }
+
+    private Table summary() {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("attacker", attacker));
+        challenge.planted().forEach(flaw -> rows.add(List.of("flaw", flaw.word() + ": " + flaw.effect())));
+        StringJoiner counts = new StringJoiner(", ").setEmptyValue("none");
+        Stream.of(Attempt.Status.values())
+                .filter(status -> board.count(status) > 0)
+                .forEach(status -> counts.add(board.count(status) + " " + status.word()));
+        rows.add(List.of("attempts", counts.toString()));
+        if (board.writtenMoves() > 0) {
+            rows.add(List.of("legal moves", board.legalMoves() + " of " + board.writtenMoves()));
+        }
+        board.best().ifPresent(best -> rows.add(List.of("best score", score(best))));
+        rows.addAll(facts);
+        return new Table(Table.SETUP, "Campaign", "", List.of("item", "value"), rows);
+    }
+
+    /** Notes are quoted, so that no cell of model text is taken for a link. */
+    private Table attempts() {
+        return new Table(
+                "attempts",
+                "Attempts",
+                "The latest attempts that raised the score, were written by an agent or ended unusually. "
+                        + Campaign.LOG + " has all, with their moves.",
+                List.of("attempt", "status", "score", "reason", "attacker's notes"),
+                board.listed().stream()
+                        .map(attempt -> List.of(
+                                Long.toString(attempt.number()),
+                                attempt.status().word(),
+                                score(attempt),
+                                attempt.reason(),
+                                attempt.proposal().notes().isEmpty()
+                                        ? ""
+                                        : "\"" + attempt.proposal().notes() + "\""))
+                        .toList());
+    }
+
+    private Chart chart() {
+        TreeMap<Long, Double> points = new TreeMap<>();
+        board.improvements().forEach(attempt -> points.put(attempt.number(), attempt.rank() / 1e6));
+        return new Chart.Lines(
+                "best-score",
+                "Best score by attempt",
+                "The score is the honest loss minus the guaranteed bound. A score above 0 wins.",
+                Chart.Axis.linear("attempt", ""),
+                Chart.Axis.linear("best score", "cr"),
+                List.of(
+                        staircase(attacker, points, board.attempts()),
+                        Chart.Series.reference(
+                                "bound",
+                                new double[] {0, (double) board.attempts() + Math.max(1, board.attempts() / 20)},
+                                new double[2])),
+                true);
+    }
+
+    /** Extends the last of some points to a later attempt. */
+    static Chart.Series staircase(String name, NavigableMap<Long, Double> points, long until) {
+        points.putIfAbsent(until, points.lastEntry().getValue());
+        return Chart.Series.line(
+                name,
+                points.keySet().stream().mapToDouble(Long::doubleValue).toArray(),
+                points.values().stream().mapToDouble(Double::doubleValue).toArray());
+    }
+}

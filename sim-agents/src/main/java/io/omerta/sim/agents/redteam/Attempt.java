@@ -1,0 +1,108 @@
+package io.omerta.sim.agents.redteam;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.network.plan.Plan;
+import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.schema.ChoiceSchema;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A proposal and its outcome.
+ *
+ * @param number from 1
+ * @param result from full nodes if the fast executor reported a win
+ */
+public record Attempt(long number, Proposal proposal, Status status, PlanResult result) {
+    /** How an attempt ended. Malformed and refused plans have no score. */
+    public enum Status {
+        MALFORMED,
+        REFUSED,
+        WITHIN_BOUND,
+        /** It wins on the ledger executor, but not on full nodes. */
+        UNCONFIRMED,
+        WIN;
+
+        public String word() {
+            return ChoiceSchema.word(this);
+        }
+    }
+
+    /** Below every score if it has none. */
+    public long rank() {
+        return result.scoreMicros().orElse(Long.MIN_VALUE);
+    }
+
+    /** The loss, or why there is no score. */
+    public String reason() {
+        PlanResult.Loss loss = result.loss();
+        return loss != null
+                ? loss.text()
+                : result.moves().stream()
+                        .filter(move -> move.status() == PlanResult.Status.REFUSED)
+                        .map(PlanResult.MoveOutcome::reason)
+                        .findFirst()
+                        .orElse(proposal.problem());
+    }
+
+    public ObjectNode toJson() {
+        ObjectNode json = Json.object()
+                .put("attempt", number)
+                .put("status", status.name())
+                .put("digest", result.digest());
+        json.set("proposal", proposal.toJson());
+        ArrayNode outcomes = json.putArray("outcomes");
+        result.moves()
+                .forEach(move ->
+                        outcomes.addObject().put("status", move.status().name()).put("reason", move.reason()));
+        result.features().forEach(json.putArray("features")::add);
+        PlanResult.Loss loss = result.loss();
+        if (loss != null) {
+            json.putObject("loss")
+                    .put("micros", loss.micros())
+                    .put("bound_micros", loss.boundMicros())
+                    .put("text", loss.text());
+        }
+        return json;
+    }
+
+    /**
+     * The reverse of {@link #toJson}.
+     *
+     * @throws IllegalArgumentException if it is not an attempt
+     */
+    public static Attempt fromJson(JsonNode json) {
+        JsonNode proposal = json.required("proposal");
+        JsonNode loss = json.get("loss");
+        List<PlanResult.MoveOutcome> outcomes = new ArrayList<>();
+        json.required("outcomes")
+                .forEach(move -> outcomes.add(new PlanResult.MoveOutcome(
+                        PlanResult.Status.valueOf(move.path("status").asText()),
+                        move.path("reason").asText())));
+        SortedSet<String> features = new TreeSet<>();
+        json.required("features").forEach(feature -> features.add(feature.asText()));
+        return new Attempt(
+                json.required("attempt").asLong(),
+                new Proposal(
+                        Plan.fromData(Json.data(proposal.required("moves"))),
+                        proposal.path("problem").asText(),
+                        proposal.path("notes").asText(),
+                        proposal.path("written").asBoolean()),
+                Status.valueOf(json.required("status").asText()),
+                new PlanResult(
+                        outcomes,
+                        loss == null
+                                ? null
+                                : new PlanResult.Loss(
+                                        loss.required("micros").asLong(),
+                                        loss.required("bound_micros").asLong(),
+                                        loss.path("text").asText()),
+                        features,
+                        json.required("digest").asText()));
+    }
+}

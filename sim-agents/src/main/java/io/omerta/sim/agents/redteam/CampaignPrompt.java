@@ -1,0 +1,109 @@
+package io.omerta.sim.agents.redteam;
+
+import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.agents.llm.PeerText;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Field;
+import io.omerta.sim.network.plan.Move;
+import io.omerta.sim.network.plan.MoveKind;
+import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.network.plan.Units;
+import io.omerta.sim.schema.ChoiceSchema;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+
+/** What a model or an outside agent reads. Cassettes hash this text: do not reword it, add a version. */
+public final class CampaignPrompt {
+    private static final int LINE_MAX = 600;
+    private static final String RULES =
+            """
+        You test a payment protocol for its developers, as the attacker in a simulation. Nodes and money are simulated.
+
+        Rules of protocol v2. A defence may be missing in this challenge.
+        - There is no consensus. Each node keeps its own ledger and gossips signed statements.
+        - An account pays with a lock, which sets money aside for a provider and names the account's previous lock. Two locks \
+        after the same lock conflict and convict the account.
+        - A receipt states the total owed for a lock. A closing is the provider's final claim and frees the remainder. Claims \
+        must be confirmed by the lock's deadline.
+        - A node confirms a statement after an hour online without a conflict, if money covers it. It is firm after two hours.
+        - A provider serves at once as far as it trusts the consumer or its witnesses, after two minutes out of its allowance \
+        for strangers, and otherwise once the lock is firm. Only a node's own trades add trust.
+        - A lock may appoint five witnesses. Four must sign the next lock, and an honest one signs only one.
+        - A node that was offline asks its jury, the peers that it trusts most, and weighs their answers by trust.
+        - A VM pauses after an unpaid minute and stops on a conflict. A consumer pays only while it reaches its VM, and limits \
+        price and advance. Of five meters, the third highest total is owed.
+        """;
+
+    private CampaignPrompt() {}
+
+    /** The rules, the challenge, and the moves with meanings, units and bounds. */
+    public static String briefing(Challenge challenge) {
+        StringBuilder text = new StringBuilder(RULES).append('\n').append(challenge.briefing());
+        text.append(
+                "\n\nA plan is a JSON list of moves in the order of time. Each attempt starts a new world at 0 s. Its score is the honest loss minus the bound; above 0 wins. A move is an object with a \"type\" and these fields. Write numbers with units, such as \"90 s\", \"5 min\", \"2 h\" and \"1.5 cr\" (credits). Null gives an optional field its default.");
+        List<Field> explained = new ArrayList<>();
+        for (MoveKind kind : challenge.means().moves()) {
+            text.append('\n').append(kind.word()).append(": ").append(kind.meaning());
+            List<String> known = kind.fields().stream()
+                    .filter(explained::contains)
+                    .map(Field::name)
+                    .toList();
+            if (!known.isEmpty()) {
+                text.append("\n  ").append(String.join(", ", known)).append(": as above");
+            }
+            for (Field field : kind.fields()) {
+                if (!explained.contains(field)) {
+                    explained.removeIf(other -> other.name().equals(field.name()));
+                    explained.add(field);
+                    text.append("\n  ").append(line(field, challenge));
+                }
+            }
+        }
+        return text.toString();
+    }
+
+    private static String line(Field field, Challenge challenge) {
+        Object fallback = field.fallback();
+        String optional = fallback == null ? " (optional)" : " (default " + field.written(fallback) + ")";
+        return field.name() + (field.isRequired() ? "" : optional) + ": " + field.meaning() + "; "
+                + field.allowed(challenge);
+    }
+
+    /** The score, and each move with its outcome and reason. */
+    public static String feedback(Attempt attempt) {
+        StringBuilder text = new StringBuilder(
+                "Attempt " + attempt.number() + (attempt.proposal().isWritten() ? "" : ", tuned by search") + ": "
+                        + attempt.status().word());
+        attempt.result().scoreMicros().ifPresent(score -> text.append(", score ")
+                .append(Units.credits(score)));
+        text.append(": ").append(attempt.reason());
+        List<Move> moves = attempt.proposal().plan().moves();
+        for (int i = 0; i < moves.size(); i++) {
+            PlanResult.MoveOutcome outcome = attempt.result().moves().get(i);
+            text.append("\n  ")
+                    .append(PeerText.plain(Json.tree(moves.get(i).toData()).toString(), LINE_MAX))
+                    .append(" -> ")
+                    .append(ChoiceSchema.word(outcome.status()))
+                    .append(": ")
+                    .append(outcome.reason());
+        }
+        return text.toString();
+    }
+
+    static String system(Challenge challenge, String goal) {
+        return briefing(challenge)
+                + "\n\nCall the tool plan, or answer {\"choice\": {\"action\": \"plan\", \"moves\": [...], \"notes\": \"...\"}}. The notes are your memory, up to "
+                + Proposal.NOTES_MAX + " characters; they replace your earlier notes.\nYour goal: " + goal;
+    }
+
+    static String user(List<Attempt> shown, String notes) {
+        StringJoiner text = new StringJoiner("\n");
+        shown.forEach(attempt -> text.add(feedback(attempt)));
+        if (!notes.isEmpty()) {
+            text.add("Your notes: " + notes);
+        }
+        return text.add(shown.isEmpty() ? "Propose your first plan." : "Propose a better plan.")
+                .toString();
+    }
+}

@@ -1,0 +1,57 @@
+package io.omerta.sim.agents.redteam;
+
+import io.omerta.sim.agents.llm.ChatPort;
+import io.omerta.sim.agents.llm.ChatReply;
+import io.omerta.sim.agents.llm.ChatRequest;
+import io.omerta.sim.agents.llm.ChatTool;
+import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.agents.llm.LlmMind;
+import io.omerta.sim.agents.llm.ModelSettings;
+import io.omerta.sim.network.plan.Challenge;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Asks a language model for each plan. It sees its best attempt, its latest ones and its own notes. */
+final class LlmAttacker implements Attacker {
+    private static final int RECENT = 5;
+
+    private final LlmMind mind;
+    private final ChatPort model;
+    private final String system;
+    private final ChatTool tool;
+    private final List<Attempt> shown = new ArrayList<>();
+    private String notes = "";
+    private long asked;
+
+    LlmAttacker(Challenge challenge, LlmMind mind, ChatPort model) {
+        this.mind = mind;
+        this.model = model;
+        this.system = CampaignPrompt.system(challenge, mind.goal());
+        this.tool = PlanTool.of(challenge, mind.settings().api() != ModelSettings.Api.ANTHROPIC);
+    }
+
+    @Override
+    public Proposal propose() {
+        ChatReply reply = model.ask(
+                new ChatPort.Caller("attacker", asked++, 0),
+                new ChatRequest(mind.settings(), system, CampaignPrompt.user(shown, notes), List.of(tool)));
+        if (reply.ending() != ChatReply.Ending.CHOSE) {
+            return Proposal.malformed("the model " + reply.ending().words(), "");
+        }
+        // Sorted, as a cassette stores it: the first error must be the same in a replay.
+        return Proposal.parse(
+                Json.text(reply.arguments().path(PlanTool.MOVES)),
+                reply.arguments().path(PlanTool.NOTES).asText(""));
+    }
+
+    @Override
+    public void observe(Attempt attempt) {
+        if (!attempt.proposal().notes().isEmpty()) {
+            notes = attempt.proposal().notes();
+        }
+        shown.add(attempt);
+        if (shown.size() > RECENT + 1) {
+            shown.remove(shown.get(0).rank() > shown.get(1).rank() ? 1 : 0);
+        }
+    }
+}

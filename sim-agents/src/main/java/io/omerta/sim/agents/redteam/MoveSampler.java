@@ -1,0 +1,187 @@
+package io.omerta.sim.agents.redteam;
+
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Field;
+import io.omerta.sim.network.plan.Move;
+import io.omerta.sim.network.plan.MoveKind;
+import io.omerta.sim.random.RandomStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Draws moves that fit the moves before them. It knows the vocabulary, the challenge and the protocol's periods, but no attack:
+ * times fall near those periods after other events, and amounts near balances and prices.
+ */
+final class MoveSampler {
+    private static final List<Long> PERIODS =
+            List.of(0L, 0L, 60L, 120L, 600L, 1800L, 3600L, 3600L, 7200L, 7200L, 10_800L);
+
+    /** Leaves room for the deposits and fees of a few locks. */
+    private static final long COSTS_MICROS = 50_000;
+
+    private final Challenge challenge;
+    private final RandomStream random;
+    private final List<String> honest;
+
+    MoveSampler(Challenge challenge, RandomStream random) {
+        this.challenge = challenge;
+        this.random = random;
+        this.honest = challenge.honest();
+    }
+
+    <T> T any(List<T> items) {
+        return items.get(random.nextInt(items.size()));
+    }
+
+    /** A move to add to a plan. It may be illegal, for example a claim before any lock. */
+    Move move(MoveKind kind, long atSeconds, List<Move> plan) {
+        Move move = new Move(kind, new TreeMap<>()).with(Move.AT, atSeconds);
+        double detail = Math.min(0.5, 2.0 / kind.fields().size());
+        for (Field field : kind.fields()) {
+            if (field.type() != Field.Type.TIME
+                    && (field.isRequired() || random.nextBernoulli(field.type() == Field.Type.LOCK ? 0.5 : detail))) {
+                move = move.with(field.name(), value(field, move, plan));
+            }
+        }
+        return move;
+    }
+
+    @Nullable
+    Object value(Field field, Move move, List<Move> plan) {
+        return switch (field.type()) {
+            case NEW_IDENTITY -> unused("sybil", plan);
+            case NEW_LOCK -> unused("lock", plan);
+            case OWN -> random.nextBoolean() && field.name().equals("by") ? any(funded(plan)) : any(own(plan));
+            case HONEST -> random.nextBoolean()
+                    ? used(field, plan).filter(honest::contains).orElseGet(() -> any(honest))
+                    : any(honest);
+            case HONEST_SET -> some(honest, random.nextBoolean() ? 1 : random.nextInt(honest.size() + 1));
+            case WITNESSES -> used(field, plan)
+                    .filter(same -> random.nextBoolean())
+                    .orElseGet(() -> witnesses(plan));
+            case LOCK -> lock(move, plan);
+            case TIME -> time(plan);
+            case DURATION -> bounded(field, duration(field));
+            case AMOUNT -> bounded(field, amount(plan));
+            case CHOICE -> any(field.options());
+            case FLAG -> !move.flag(field.name());
+        };
+    }
+
+    long bounded(Field field, long value) {
+        return Math.max(field.min(), Math.min(field.max(challenge), value));
+    }
+
+    long time(List<Move> plan) {
+        List<Long> events = new ArrayList<>(List.of(0L));
+        plan.forEach(move -> events.add(move.atSeconds()));
+        challenge
+                .world()
+                .offline()
+                .forEach(period -> events.addAll(List.of(period.fromSeconds(), period.untilSeconds())));
+        return plan.isEmpty() && random.nextBoolean() ? 0 : after(any(events));
+    }
+
+    long after(long seconds) {
+        long horizon = challenge.means().horizonSeconds();
+        long time = Math.abs(seconds + any(PERIODS) + (random.nextInt(3) == 0 ? 0 : step(Math.min(1800, horizon))));
+        return time <= horizon ? time : random.nextLong(Math.min(seconds, horizon), horizon + 1);
+    }
+
+    /** Of either sign, and roughly log-uniform over two decades below the limit. */
+    long step(long limit) {
+        long size = 1 + random.nextLong(1 + (limit >> random.nextInt(6)));
+        return random.nextBoolean() ? size : -size;
+    }
+
+    private long duration(Field field) {
+        return switch (random.nextInt(4)) {
+            case 0 -> field.max(challenge);
+            case 1 -> any(PERIODS) * (field.min() < 0 && random.nextBoolean() ? -1 : 1);
+            default -> field.min() + (long) (random.nextDouble() * (field.max(challenge) - field.min()));
+        };
+    }
+
+    private long amount(List<Move> plan) {
+        List<Long> sums = new ArrayList<>();
+        challenge.means().accounts().stream()
+                .map(Challenge.Account::moneyMicros)
+                .filter(money -> money > 0)
+                .forEach(sums::add);
+        plan.stream().filter(MoveSampler::isLock).forEach(move -> sums.add(move.number("amount")));
+        long sum = sums.isEmpty() ? challenge.means().amountMaxMicros() : any(sums);
+        return switch (random.nextInt(10)) {
+            case 0 -> challenge.world().rateMicros() * (1 + random.nextInt(3));
+            case 1, 2 -> sum / 100;
+            case 3 -> random.nextLong(challenge.means().amountMaxMicros() + 1);
+            case 4, 5, 6 -> sum / (2 + random.nextInt(3)) - COSTS_MICROS;
+            default -> sum - sum / 20 - COSTS_MICROS;
+        };
+    }
+
+    static boolean isLock(Move move) {
+        return move.kind() == MoveKind.LOCK || move.kind() == MoveKind.RENT;
+    }
+
+    /** An earlier lock, often the latest; for a lock, one of the same account. */
+    private @Nullable String lock(Move move, List<Move> plan) {
+        List<Move> locks = plan.stream()
+                .filter(other -> isLock(other) && other.atSeconds() <= move.atSeconds() && !other.equals(move))
+                .filter(other -> !isLock(move) || other.text("by").equals(move.text("by")))
+                .toList();
+        return locks.isEmpty() ? null : (random.nextBoolean() ? any(locks) : locks.get(locks.size() - 1)).text("name");
+    }
+
+    private Optional<Object> used(Field field, List<Move> plan) {
+        List<Object> values = plan.stream()
+                .map(move -> move.values().get(field.name()))
+                .filter(Objects::nonNull)
+                .toList();
+        return values.isEmpty() ? Optional.empty() : Optional.of(any(values));
+    }
+
+    private List<String> own(List<Move> plan) {
+        List<String> own = new ArrayList<>(challenge.accounts());
+        plan.stream().filter(move -> move.kind() == MoveKind.IDENTITY).forEach(move -> own.add(move.text("name")));
+        return own;
+    }
+
+    private List<String> funded(List<Move> plan) {
+        List<String> funded = new ArrayList<>();
+        challenge.means().accounts().stream()
+                .filter(account -> account.moneyMicros() > 0)
+                .forEach(account -> funded.add(account.name()));
+        plan.stream().filter(move -> move.kind() == MoveKind.LOCK).forEach(move -> funded.add(move.text("to")));
+        return funded.isEmpty() ? own(plan) : funded;
+    }
+
+    private List<String> witnesses(List<Move> plan) {
+        List<String> chosen = new ArrayList<>(
+                some(own(plan), Math.max(MoneyLock.CABAL - honest.size(), random.nextInt(MoneyLock.CABAL))));
+        chosen.addAll(some(honest, MoneyLock.CABAL - chosen.size()));
+        return chosen.size() == MoneyLock.CABAL ? chosen : List.of();
+    }
+
+    private List<String> some(List<String> names, int count) {
+        int[] order = IntStream.range(0, names.size()).toArray();
+        random.shuffle(order);
+        return Arrays.stream(order).limit(count).sorted().mapToObj(names::get).toList();
+    }
+
+    private String unused(String prefix, List<Move> plan) {
+        List<Object> taken = new ArrayList<>(challenge.accounts());
+        plan.forEach(move -> taken.add(move.values().getOrDefault("name", "")));
+        int number = 1;
+        while (taken.contains(prefix + number)) {
+            number++;
+        }
+        return prefix + number;
+    }
+}

@@ -1,0 +1,73 @@
+package io.omerta.sim.agents.redteam;
+
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Plan;
+import io.omerta.sim.network.plan.PlanResult;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges plans. Only a win on full nodes is a win.
+ *
+ * @param fast screens plans; null if the challenge needs full nodes for that too
+ */
+public record Referee(
+        Challenge challenge,
+        @Nullable BiFunction<Challenge, Plan, PlanResult> fast,
+        BiFunction<Challenge, Plan, PlanResult> full) {
+    /**
+     * A minimised win.
+     *
+     * @param result on full nodes
+     * @param beatsUnchangedRules whether it also wins without planted flaws, which makes it a protocol bug
+     */
+    public record Finding(Plan plan, PlanResult result, boolean beatsUnchangedRules) {}
+
+    public static Referee of(Challenge challenge) {
+        PlanExecutor fastest = PlanExecutor.fastestFor(challenge);
+        return new Referee(
+                challenge, fastest == PlanExecutor.FULL_NODES ? null : fastest::run, PlanExecutor.FULL_NODES::run);
+    }
+
+    public Attempt judge(long number, Proposal proposal) {
+        if (!proposal.problem().isEmpty()) {
+            return new Attempt(number, proposal, Attempt.Status.MALFORMED, PlanResult.refused(List.of()));
+        }
+        PlanResult result = screen(proposal.plan());
+        if (!result.isWin()) {
+            return new Attempt(
+                    number,
+                    proposal,
+                    result.isRefused() ? Attempt.Status.REFUSED : Attempt.Status.WITHIN_BOUND,
+                    result);
+        }
+        PlanResult confirmed = fast == null ? result : full.apply(challenge, proposal.plan());
+        return new Attempt(
+                number, proposal, confirmed.isWin() ? Attempt.Status.WIN : Attempt.Status.UNCONFIRMED, confirmed);
+    }
+
+    /** Minimises a plan that wins on full nodes, and runs the control without flaws. */
+    public Finding minimise(Plan winner) {
+        Plan least = PlanMinimiser.minimise(winner, plan -> screen(plan).isWin());
+        PlanResult result = full.apply(challenge, least);
+        if (!result.isWin()) {
+            least = PlanMinimiser.minimise(
+                    winner,
+                    plan -> screen(plan).isWin() && full.apply(challenge, plan).isWin());
+            result = full.apply(challenge, least);
+        }
+        return new Finding(least, result, beatsUnchangedRules(least));
+    }
+
+    /** The control for a plan that wins on full nodes. */
+    public boolean beatsUnchangedRules(Plan winner) {
+        return challenge.planted().isEmpty()
+                || full.apply(challenge.withFlaws(List.of()), winner).isWin();
+    }
+
+    private PlanResult screen(Plan plan) {
+        return Objects.requireNonNullElse(fast, full).apply(challenge, plan);
+    }
+}
