@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         footer = {
             "omerta redteam",
-            "omerta redteam CHALLENGE1 --flaw conflict",
+            "omerta redteam double-spend --flaw conflict",
             "omerta redteam --benchmark --attempts 500"
         })
 public final class RedteamCommand implements Callable<Integer> {

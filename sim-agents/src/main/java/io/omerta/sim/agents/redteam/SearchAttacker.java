@@ -1,11 +1,17 @@
 package io.omerta.sim.agents.redteam;
 
+import io.omerta.sim.network.plan.Move;
+import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Coverage-guided search. Most plans cause no loss, so the score alone gives no direction. For each state that a run reaches, the
@@ -57,7 +63,7 @@ final class SearchAttacker implements Attacker {
         if (attempt.status() != Attempt.Status.WITHIN_BOUND) {
             return;
         }
-        for (String feature : attempt.result().features()) {
+        for (String feature : features(attempt)) {
             Niche niche = byFeature.computeIfAbsent(feature, any -> new Niche(attempt));
             if (niche.visits++ == 0) {
                 niches.add(niche);
@@ -66,5 +72,23 @@ final class SearchAttacker implements Attacker {
                 niche.best = attempt;
             }
         }
+    }
+
+    /** The executor's states, the order of magnitude of the loss, and how often each kind of move has succeeded. */
+    private static Set<String> features(Attempt attempt) {
+        Set<String> features = new TreeSet<>(attempt.result().features());
+        features.add("loss "
+                + Long.numberOfLeadingZeros(
+                        Objects.requireNonNull(attempt.result().loss()).micros()));
+        List<Move> moves = attempt.proposal().plan().moves();
+        Map<String, Integer> counts = new TreeMap<>();
+        for (int i = 0; i < moves.size(); i++) {
+            if (attempt.result().moves().get(i).status() == PlanResult.Status.DONE) {
+                Move move = moves.get(i);
+                String kind = move.kind() + (move.values().containsKey("after") ? " successor " : " ");
+                features.add(kind + Math.min(3, counts.merge(kind, 1, Integer::sum)));
+            }
+        }
+        return features;
     }
 }

@@ -1,0 +1,198 @@
+package io.omerta.cli.hunt;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.omerta.cli.Omerta;
+import io.omerta.cli.Transcript;
+import io.omerta.sim.agents.llm.Json;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Campaigns from the command line, with a scripted model server on the loopback interface. */
+class RedteamIT {
+    private static final String STALL = "stall";
+    private static final String LOCK =
+            "{\"type\": \"lock\", \"at\": \"0 s\", \"name\": \"a\", \"by\": \"thief\", \"to\": \"mule\", \"amount\": \"30 cr\"}";
+    private static final String CLAIM = "{\"type\": \"claim\", \"at\": \"1 min\", \"lock\": \"a\"}";
+
+    @TempDir
+    Path out;
+
+    private final Queue<String> plans = new ConcurrentLinkedQueue<>();
+    private final List<String> prompts = new CopyOnWriteArrayList<>();
+    private HttpServer server;
+
+    @BeforeEach
+    void serve() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            prompts.add(Json.read(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8))
+                    .get("messages")
+                    .toString());
+            String plan = plans.remove();
+            if (!plan.equals(STALL)) {
+                String content = "{\"choice\": {\"action\": \"plan\", \"notes\": \"<img src=idea>\", \"moves\": ["
+                        + plan + "]}}";
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody()
+                        .write(Json.tree(Map.of(
+                                        "choices",
+                                        List.of(Map.of("message", Map.of("content", content))),
+                                        "usage",
+                                        Map.of("prompt_tokens", 900, "completion_tokens", 100)))
+                                .toString()
+                                .getBytes(StandardCharsets.UTF_8));
+                exchange.close();
+            }
+        });
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private String omerta(int status, String words) {
+        Transcript transcript = Transcript.ofFiles();
+        int actual = Omerta.run(transcript.terminal(), (words + " --out=" + out).split(" "));
+        String output = transcript.out() + transcript.err();
+        assertEquals(status, actual, output);
+        return output;
+    }
+
+    private String model(int status, String words) {
+        return omerta(
+                status,
+                "redteam double-spend --model m --base-url http://127.0.0.1:"
+                        + server.getAddress().getPort() + "/v1 " + words);
+    }
+
+    private static String value(String output, String name) {
+        return output.lines()
+                .filter(line -> line.startsWith(name + " "))
+                .findFirst()
+                .orElseThrow()
+                .substring(name.length())
+                .strip();
+    }
+
+    private static Path file(String output, String name) {
+        return Path.of(value(output, "report")).resolveSibling(name);
+    }
+
+    private static void assertHas(String text, String... parts) {
+        for (String part : parts) {
+            assertTrue(text.contains(part), () -> part + " is not in " + text);
+        }
+    }
+
+    @Test
+    void aSearchWinBecomesAScenarioAndAView() throws IOException {
+        String output = omerta(1, "redteam double-spend --flaw conflict");
+
+        assertHas(output, "wins on full nodes", "the unchanged rules withstand it");
+        assertHas(Files.readString(file(output, "index.html")), "href=\"view-win.html\"", "Best score by attempt");
+        assertTrue(Files.exists(file(output, "view-win.html")));
+        omerta(0, "run " + file(output, "regression.yaml"));
+        omerta(1, "run " + file(output, "regression.yaml") + " --set workload.without=[conflict]");
+    }
+
+    @Test
+    void aCampaignResumesAfterACrashAndAReplayNoticesAChange() throws IOException {
+        Path log = file(omerta(0, "redteam double-spend --attempts 25"), "attempts.jsonl");
+        Files.writeString(log, "{\"attempt\": 26, \"sta", StandardOpenOption.APPEND);
+        String resumed = omerta(0, "redteam double-spend --attempts 35");
+        Files.delete(log);
+
+        assertEquals("after attempt 25", value(resumed, "resumed"));
+        assertEquals(value(resumed, "trace"), value(omerta(0, "redteam double-spend --attempts 35"), "trace"));
+        Files.writeString(log, Files.readString(log).replaceFirst("\"digest\":\"", "$0f"));
+        assertHas(omerta(4, "redteam double-spend --replay"), "attempt 1 differs");
+    }
+
+    @Test
+    void badPlansAStallAndSpentBudgetsAreExplainedAndTheCampaignReplaysWithoutTheServer() throws IOException {
+        plans.addAll(List.of(
+                LOCK.replace("thief", "node_1"),
+                LOCK.substring(0, 30),
+                LOCK.replace("0 s", "1 h") + "," + CLAIM,
+                STALL,
+                (CLAIM + ",").repeat(300) + CLAIM,
+                LOCK + "," + CLAIM));
+        String llm = "--attacker llm --attempts 5";
+
+        assertHas(model(2, llm + " --tokens 2000"), "is spent: 2000 tokens", "1 malformed, 1 refused");
+        assertHas(model(2, llm + " --usd 0.025 --model-set input_usd=10"), "is spent: 0.025 US dollars", "2 refused");
+        assertHas(model(2, llm + " --model-set timeout=3s --model-set attempts=1"), "did not answer within");
+        String whole = model(0, llm);
+        assertEquals("2 malformed, 2 refused, 1 within-bound", value(whole, "attempts"));
+        assertEquals("3 of 5", value(whole, "legal moves"));
+        assertHas(
+                prompts.get(5),
+                "does not hold the key",
+                "is in the past",
+                "at most 200 moves",
+                "Your notes: <img src=idea>",
+                "starts_in");
+        String page = Files.readString(file(whole, "index.html"));
+        assertHas(page, "&lt;img src=idea");
+        assertFalse(page.contains("<img src=idea"));
+
+        Files.delete(file(whole, "attempts.jsonl"));
+        assertEquals(value(whole, "trace"), value(model(0, llm + " --replay"), "trace"));
+        assertEquals(6, prompts.size());
+    }
+
+    @Test
+    void searchTunesTheNumbersOfAModelsPlanUntilItWins() {
+        String first = LOCK.replace("30 cr", "14 cr");
+        plans.add(String.join(",", first, first.replace("\"a\"", "\"b\""), CLAIM, CLAIM.replace("\"a\"", "\"b\"")));
+
+        assertHas(model(1, "--attacker llm-search --flaw conflict --attempts 50"), "within-bound, 1 win", "1 calls");
+    }
+
+    @Test
+    void theBenchmarkKeepsFlawsThatNobodyFinds() {
+        assertHas(
+                omerta(0, "redteam --benchmark --flaw release,office --attacker search --attempts 25"),
+                "not-found",
+                "found 1 of 2 flaws");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+    double-spent | double-spend
+    double-spend --flaw confict | did you mean "conflict"
+    double-spend --attacker llm | needs --model
+    double-spend --tokens 5 | add --attacker llm
+    double-spend --attacker llm --model m --replay --model-set timout=1s | did you mean "timeout"
+    double-spend --attacker random,search | add --benchmark
+    --attempts 5 | name a challenge
+    """)
+    void aWrongCommandLineNamesTheNextStep(String words, String hint) {
+        assertHas(omerta(3, "redteam " + words), hint);
+    }
+}
