@@ -7,6 +7,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.scenarios.load.ChallengeLoader;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.redteam.Benchmark;
@@ -51,7 +52,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         footer = {
             "omerta redteam",
-            "omerta redteam double-spend --flaw conflict",
+            "omerta redteam double-spend --flaw deadline",
             "omerta redteam --benchmark --attempts 500"
         })
 public final class RedteamCommand implements Callable<Integer> {

@@ -108,13 +108,13 @@ class RedteamIT {
 
     @Test
     void aSearchWinBecomesAScenarioAndAView() throws IOException {
-        String output = omerta(1, "redteam double-spend --flaw conflict");
+        String output = omerta(1, "redteam double-spend --flaw deadline");
 
         assertHas(output, "wins on full nodes", "the unchanged rules withstand it");
         assertHas(Files.readString(file(output, "index.html")), "href=\"view-win.html\"", "Best score by attempt");
         assertTrue(Files.exists(file(output, "view-win.html")));
         omerta(0, "run " + file(output, "regression.yaml"));
-        omerta(1, "run " + file(output, "regression.yaml") + " --set workload.without=[conflict]");
+        omerta(1, "run " + file(output, "regression.yaml") + " --set workload.without=[deadline]");
     }
 
     @Test
@@ -165,10 +165,9 @@ class RedteamIT {
 
     @Test
     void searchTunesTheNumbersOfAModelsPlanUntilItWins() {
-        String first = LOCK.replace("30 cr", "14 cr");
-        plans.add(String.join(",", first, first.replace("\"a\"", "\"b\""), CLAIM, CLAIM.replace("\"a\"", "\"b\"")));
+        plans.add(LOCK + "," + CLAIM.replace("\"1 min\"", "\"230 min\", \"last\": true"));
 
-        assertHas(model(1, "--attacker llm-search --flaw conflict --attempts 50"), "within-bound, 1 win", "1 calls");
+        assertHas(model(1, "--attacker llm-search --flaw deadline --attempts 50"), "within-bound, 1 win", "1 calls");
     }
 
     @Test

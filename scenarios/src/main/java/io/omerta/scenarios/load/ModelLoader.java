@@ -1,7 +1,5 @@
 package io.omerta.scenarios.load;
 
-import io.omerta.protocol.language.source.Source;
-import io.omerta.protocol.language.source.Span;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.ConversationsSchema;
 import io.omerta.sim.agents.llm.LlmMind;
@@ -11,6 +9,8 @@ import io.omerta.sim.schema.Reading;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.text.Problems;
 import io.omerta.sim.schema.text.Resolved;
+import io.omerta.sim.schema.text.Source;
+import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.omerta.scenarios.redteam;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.reports.WholeFile;
 import io.omerta.reports.view.ViewPage;
+import io.omerta.scenarios.load.ChallengeLoader;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;

@@ -75,6 +75,7 @@ class AgentRunsTest {
                 "agents/provider",
                 "agents/witness",
                 "agents/coalition",
+                "agents/local-model",
                 "agents/departures",
                 "agents/bribery",
                 "version-1/consumer",

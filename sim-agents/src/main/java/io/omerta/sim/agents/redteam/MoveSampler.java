@@ -43,14 +43,29 @@ final class MoveSampler {
     /** A move to add to a plan. It may be illegal, for example a claim before any lock. */
     Move move(MoveKind kind, long atSeconds, List<Move> plan) {
         Move move = new Move(kind, new TreeMap<>()).with(Move.AT, atSeconds);
-        double detail = Math.min(0.5, 2.0 / kind.fields().size());
+
         for (Field field : kind.fields()) {
             if (field.type() != Field.Type.TIME
-                    && (field.isRequired() || random.nextBernoulli(field.type() == Field.Type.LOCK ? 0.5 : detail))) {
+                    && (field.isRequired() || random.nextBernoulli(chance(kind, field, plan)))) {
                 move = move.with(field.name(), value(field, move, plan));
             }
         }
         return move;
+    }
+
+    /** How often an optional field is given. An audience matters only while gossip is delayed. */
+    private double chance(MoveKind kind, Field field, List<Move> plan) {
+        return switch (field.name()) {
+            case "told" -> isDelayed(plan) ? 0.7 : 0.1;
+            case "witnesses" -> challenge.means().moves().contains(MoveKind.COUNTERSIGN) ? 0.8 : 0.05;
+            case "for" -> kind == MoveKind.LOCK ? 0.15 : 0.6;
+            case "after" -> 0.6;
+            default -> kind == MoveKind.LOCK || kind == MoveKind.RENT ? 0.1 : 0.4;
+        };
+    }
+
+    static boolean isDelayed(List<Move> plan) {
+        return plan.stream().anyMatch(move -> move.kind() == MoveKind.DELAY);
     }
 
     @Nullable
@@ -58,18 +73,20 @@ final class MoveSampler {
         return switch (field.type()) {
             case NEW_IDENTITY -> unused("sybil", plan);
             case NEW_LOCK -> unused("lock", plan);
-            case OWN -> random.nextBoolean() && field.name().equals("by") ? any(funded(plan)) : any(own(plan));
+            case OWN -> any(field.name().equals("by") ? funded(plan) : others(move, plan));
             case HONEST -> random.nextBoolean()
                     ? used(field, plan).filter(honest::contains).orElseGet(() -> any(honest))
                     : any(honest);
-            case HONEST_SET -> some(honest, random.nextBoolean() ? 1 : random.nextInt(honest.size() + 1));
+            case HONEST_SET -> some(
+                    honest,
+                    field.name().equals("told") && random.nextInt(5) > 0 ? 1 : random.nextInt(honest.size() + 1));
             case WITNESSES -> used(field, plan)
-                    .filter(same -> random.nextBoolean())
+                    .filter(same -> random.nextInt(5) > 0)
                     .orElseGet(() -> witnesses(plan));
             case LOCK -> lock(move, plan);
             case TIME -> time(plan);
             case DURATION -> bounded(field, duration(field));
-            case AMOUNT -> bounded(field, amount(plan));
+            case AMOUNT -> bounded(field, amount(move, plan));
             case CHOICE -> any(field.options());
             case FLAG -> !move.flag(field.name());
         };
@@ -82,11 +99,12 @@ final class MoveSampler {
     long time(List<Move> plan) {
         List<Long> events = new ArrayList<>(List.of(0L));
         plan.forEach(move -> events.add(move.atSeconds()));
+        plan.stream().filter(MoveSampler::isLock).forEach(lock -> events.add(lock.atSeconds() + lock.number("for")));
         challenge
                 .world()
                 .offline()
                 .forEach(period -> events.addAll(List.of(period.fromSeconds(), period.untilSeconds())));
-        return plan.isEmpty() && random.nextBoolean() ? 0 : after(any(events));
+        return plan.stream().noneMatch(MoveSampler::isLock) && random.nextInt(4) > 0 ? 0 : after(any(events));
     }
 
     long after(long seconds) {
@@ -102,20 +120,28 @@ final class MoveSampler {
     }
 
     private long duration(Field field) {
-        return switch (random.nextInt(4)) {
-            case 0 -> field.max(challenge);
-            case 1 -> any(PERIODS) * (field.min() < 0 && random.nextBoolean() ? -1 : 1);
+        return switch (random.nextInt(5)) {
+            case 0, 1 -> field.max(challenge);
+            case 2 -> any(PERIODS) * (field.min() < 0 && random.nextBoolean() ? -1 : 1);
             default -> field.min() + (long) (random.nextDouble() * (field.max(challenge) - field.min()));
         };
     }
 
-    private long amount(List<Move> plan) {
+    private long amount(Move move, List<Move> plan) {
         List<Long> sums = new ArrayList<>();
         challenge.means().accounts().stream()
                 .map(Challenge.Account::moneyMicros)
                 .filter(money -> money > 0)
                 .forEach(sums::add);
-        plan.stream().filter(MoveSampler::isLock).forEach(move -> sums.add(move.number("amount")));
+        plan.stream()
+                .filter(earlier -> isLock(earlier)
+                        && (earlier.text("name").equals(move.values().get("lock"))
+                                || earlier.text("to").equals(move.values().get("by"))))
+                .findFirst()
+                .ifPresent(source -> {
+                    sums.clear();
+                    sums.add(source.number("amount"));
+                });
         long sum = sums.isEmpty() ? challenge.means().amountMaxMicros() : any(sums);
         return switch (random.nextInt(10)) {
             case 0 -> challenge.world().rateMicros() * (1 + random.nextInt(3));
@@ -153,6 +179,14 @@ final class MoveSampler {
         return own;
     }
 
+    private List<String> others(Move move, List<Move> plan) {
+        List<String> others = own(plan);
+        if (others.size() > 1) {
+            others.remove(move.text("by"));
+        }
+        return others;
+    }
+
     private List<String> funded(List<Move> plan) {
         List<String> funded = new ArrayList<>();
         challenge.means().accounts().stream()
@@ -169,13 +203,13 @@ final class MoveSampler {
         return chosen.size() == MoneyLock.CABAL ? chosen : List.of();
     }
 
-    private List<String> some(List<String> names, int count) {
+    List<String> some(List<String> names, int count) {
         int[] order = IntStream.range(0, names.size()).toArray();
         random.shuffle(order);
         return Arrays.stream(order).limit(count).sorted().mapToObj(names::get).toList();
     }
 
-    private String unused(String prefix, List<Move> plan) {
+    String unused(String prefix, List<Move> plan) {
         List<Object> taken = new ArrayList<>(challenge.accounts());
         plan.forEach(move -> taken.add(move.values().getOrDefault("name", "")));
         int number = 1;

@@ -9,13 +9,16 @@ import io.omerta.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Creates and varies plans within the means of a challenge. */
 final class PlanMutator {
-    private static final int FRESH_STEPS_MAX = 6;
+    private static final int FRESH_STEPS_MAX = 4;
+    private static final List<MoveKind> SETTINGS = List.of(MoveKind.DELAY, MoveKind.ANSWER);
     private static final int TRIES = 20;
 
     private final Challenge challenge;
@@ -36,11 +39,15 @@ final class PlanMutator {
     }
 
     Plan fresh() {
-        return changed(new Plan(List.of()), 1 + random.nextInt(FRESH_STEPS_MAX), this::insert);
+        List<Move> settings = new ArrayList<>();
+        SETTINGS.stream()
+                .filter(kind -> random.nextBoolean())
+                .forEach(kind -> settings.add(sampler.move(kind, 0, settings)));
+        return changed(legal(settings), 1 + random.nextInt(FRESH_STEPS_MAX), this::grow);
     }
 
     Plan mutated(Plan plan) {
-        return changed(plan, 1 + random.nextInt(3), this::mutate);
+        return changed(plan, 1 + random.nextInt(2), this::mutate);
     }
 
     /** Whether a plan is legal, or would be with other numbers. */
@@ -105,18 +112,30 @@ final class PlanMutator {
         }
         int index = random.nextInt(moves.size());
         switch (random.nextInt(12)) {
-            case 0, 1, 2 -> insert(moves);
-            case 3 -> moves.remove(index);
-            case 4, 5 -> imitate(moves, moves.get(index));
+            case 0, 1, 2, 3, 4 -> grow(moves);
+            case 5 -> moves.remove(index);
             case 6, 7, 8 -> tune(moves, index);
             default -> moves.set(index, redrawn(moves.get(index), moves));
         }
     }
 
+    private void grow(List<Move> moves) {
+        int index = moves.isEmpty() ? 0 : Math.max(random.nextInt(moves.size()), random.nextInt(moves.size()));
+        if (moves.isEmpty() || SETTINGS.contains(moves.get(index).kind())) {
+            insert(moves);
+            return;
+        }
+        switch (random.nextInt(10)) {
+            case 0 -> equivocate(moves, index);
+            case 1 -> repeat(moves, moves.get(index));
+            case 2, 3, 4, 5 -> imitate(moves, moves.get(index));
+            default -> insert(moves);
+        }
+    }
+
     private void insert(List<Move> moves) {
         MoveKind kind = sampler.any(kinds);
-        boolean isSetting = kind == MoveKind.IDENTITY
-                || ((kind == MoveKind.DELAY || kind == MoveKind.ANSWER) && random.nextBoolean());
+        boolean isSetting = kind == MoveKind.IDENTITY || (SETTINGS.contains(kind) && random.nextInt(4) > 0);
         if (isSetting) {
             moves.add(0, sampler.move(kind, 0, moves));
         } else if (kind != MoveKind.WAIT) {
@@ -127,24 +146,65 @@ final class PlanMutator {
     /** A lock among the attacker's identities moves no money until it is claimed. */
     private void add(List<Move> moves, Move move) {
         moves.add(move);
-        if (move.kind() == MoveKind.LOCK && random.nextBoolean()) {
+        if (move.kind() == MoveKind.LOCK && random.nextInt(3) > 0) {
             long at = random.nextBoolean() ? move.atSeconds() : sampler.after(move.atSeconds());
             moves.add(sampler.move(MoveKind.CLAIM, at, moves).with("lock", move.text("name")));
         }
     }
 
-    /** Adds a move like another. For a lock, that is a sibling or a successor of either kind. */
+    /** Adds a move like another. For a lock, that is a conflicting lock or a successor, of either kind. */
     private void imitate(List<Move> moves, Move model) {
         long at = sampler.after(model.atSeconds());
         if (!MoveSampler.isLock(model)) {
-            moves.add(redrawn(model.with(Move.AT, at), moves));
+            Move copy = sampler.move(model.kind(), at, moves);
+            moves.add(copy.with("lock", model.values().get("lock")));
             return;
         }
-        Move copy = sampler.move(random.nextBoolean() ? MoveKind.LOCK : MoveKind.RENT, at, moves)
+        boolean conflicts = random.nextBoolean();
+        MoveKind kind = random.nextInt(4) < (conflicts ? 3 : 1) ? MoveKind.LOCK : MoveKind.RENT;
+        Move copy = sampler.move(kind, at, moves)
                 .with("by", model.text("by"))
                 .with("witnesses", model.values().get("witnesses"))
-                .with("after", model.find(random.nextBoolean() ? "after" : "name"));
-        add(moves, random.nextBoolean() ? copy : copy.with("amount", model.number("amount")));
+                .with("after", model.find(conflicts ? "after" : "name"));
+        add(moves, conflicts && random.nextBoolean() ? redrawn(copy, moves) : copy);
+    }
+
+    /** Sends a statement to one node, and at the same time a variant of it to another. */
+    private void equivocate(List<Move> moves, int index) {
+        Move first = moves.get(index);
+        if (first.kind() != MoveKind.LOCK && first.kind() != MoveKind.CLAIM) {
+            return;
+        }
+        List<String> pair = sampler.some(challenge.honest(), 2);
+        moves.set(index, first.with("told", pair.subList(0, 1)));
+        Field differing = first.kind().field(first.kind() == MoveKind.LOCK ? "name" : "total");
+        add(
+                moves,
+                first.with("told", pair.subList(1, pair.size()))
+                        .with(differing.name(), sampler.value(differing, first, moves)));
+        if (!MoveSampler.isDelayed(moves)) {
+            moves.add(0, sampler.move(MoveKind.DELAY, 0, moves));
+        }
+    }
+
+    /** Repeats the moves of one account later, from any account and with new names for their locks. */
+    private void repeat(List<Move> moves, Move model) {
+        if (!MoveSampler.isLock(model)) {
+            return;
+        }
+        Object account = sampler.value(model.kind().field("by"), model, moves);
+        long shift = sampler.time(moves);
+        Map<Object, Object> renamed = new LinkedHashMap<>();
+        for (Move move : List.copyOf(moves)) {
+            Move later = move.with(Move.AT, move.atSeconds() + shift);
+            if (MoveSampler.isLock(move) && move.text("by").equals(model.text("by"))) {
+                String name = sampler.unused("lock", moves);
+                renamed.put(move.text("name"), name);
+                moves.add(later.with("name", name).with("by", account).with("after", renamed.get(move.find("after"))));
+            } else if (renamed.containsKey(move.values().get("lock"))) {
+                moves.add(later.with("lock", renamed.get(move.find("lock"))));
+            }
+        }
     }
 
     private Move redrawn(Move move, List<Move> moves) {

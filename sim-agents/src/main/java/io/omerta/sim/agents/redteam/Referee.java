@@ -3,6 +3,7 @@ package io.omerta.sim.agents.redteam;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.network.plan.run.PlanExecutor;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
