@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws moves that fit the moves before them. It knows the vocabulary, the challenge and the protocol's periods, but no attack:
+ * Draws moves that fit the moves before them. It knows the vocabulary, the challenge and the protocol's periods:
  * times fall near those periods after other events, and amounts near balances and prices.
  */
 final class MoveSampler {
@@ -217,5 +217,13 @@ final class MoveSampler {
             number++;
         }
         return prefix + number;
+    }
+
+    Move redrawn(Move move, List<Move> moves) {
+        Field field = any(move.kind().fields().stream()
+                .filter(each -> !each.name().equals("name"))
+                .toList());
+        boolean drops = !field.isRequired() && move.values().containsKey(field.name()) && random.nextBoolean();
+        return move.with(field.name(), drops ? null : value(field, move, moves));
     }
 }

@@ -24,12 +24,14 @@ final class PlanMutator {
     private final Challenge challenge;
     private final RandomStream random;
     private final MoveSampler sampler;
+    private final TradeGrammar grammar;
     private final List<MoveKind> kinds = new ArrayList<>();
 
     PlanMutator(Challenge challenge, RandomStream random) {
         this.challenge = challenge;
         this.random = random;
         this.sampler = new MoveSampler(challenge, random);
+        this.grammar = new TradeGrammar(challenge, random, sampler);
         // A move with more fields has more to explore.
         challenge
                 .means()
@@ -41,8 +43,11 @@ final class PlanMutator {
     Plan fresh() {
         List<Move> settings = new ArrayList<>();
         SETTINGS.stream()
-                .filter(kind -> random.nextBoolean())
+                .filter(kind -> random.nextInt(4) > 0)
                 .forEach(kind -> settings.add(sampler.move(kind, 0, settings)));
+        if (grammar.applies() && random.nextInt(8) > 0) {
+            return changed(changed(legal(settings), 1, grammar::trade), 1, grammar::deviate);
+        }
         return changed(legal(settings), 1 + random.nextInt(FRESH_STEPS_MAX), this::grow);
     }
 
@@ -115,7 +120,7 @@ final class PlanMutator {
             case 0, 1, 2, 3, 4 -> grow(moves);
             case 5 -> moves.remove(index);
             case 6, 7, 8 -> tune(moves, index);
-            default -> moves.set(index, redrawn(moves.get(index), moves));
+            default -> moves.set(index, sampler.redrawn(moves.get(index), moves));
         }
     }
 
@@ -126,9 +131,9 @@ final class PlanMutator {
             return;
         }
         switch (random.nextInt(10)) {
-            case 0 -> equivocate(moves, index);
-            case 1 -> repeat(moves, moves.get(index));
-            case 2, 3, 4, 5 -> imitate(moves, moves.get(index));
+            case 0, 1, 2 -> grammar.deviate(moves);
+            case 3, 4 -> repeat(moves, moves.get(index));
+            case 5, 6 -> imitate(moves, moves.get(index));
             default -> insert(moves);
         }
     }
@@ -166,25 +171,7 @@ final class PlanMutator {
                 .with("by", model.text("by"))
                 .with("witnesses", model.values().get("witnesses"))
                 .with("after", model.find(conflicts ? "after" : "name"));
-        add(moves, conflicts && random.nextBoolean() ? redrawn(copy, moves) : copy);
-    }
-
-    /** Sends a statement to one node, and at the same time a variant of it to another. */
-    private void equivocate(List<Move> moves, int index) {
-        Move first = moves.get(index);
-        if (first.kind() != MoveKind.LOCK && first.kind() != MoveKind.CLAIM) {
-            return;
-        }
-        List<String> pair = sampler.some(challenge.honest(), 2);
-        moves.set(index, first.with("told", pair.subList(0, 1)));
-        Field differing = first.kind().field(first.kind() == MoveKind.LOCK ? "name" : "total");
-        add(
-                moves,
-                first.with("told", pair.subList(1, pair.size()))
-                        .with(differing.name(), sampler.value(differing, first, moves)));
-        if (!MoveSampler.isDelayed(moves)) {
-            moves.add(0, sampler.move(MoveKind.DELAY, 0, moves));
-        }
+        add(moves, conflicts && random.nextBoolean() ? sampler.redrawn(copy, moves) : copy);
     }
 
     /** Repeats the moves of one account later, from any account and with new names for their locks. */
@@ -205,14 +192,6 @@ final class PlanMutator {
                 moves.add(later.with("lock", renamed.get(move.find("lock"))));
             }
         }
-    }
-
-    private Move redrawn(Move move, List<Move> moves) {
-        Field field = sampler.any(move.kind().fields().stream()
-                .filter(each -> !each.name().equals("name"))
-                .toList());
-        boolean drops = !field.isRequired() && move.values().containsKey(field.name()) && random.nextBoolean();
-        return move.with(field.name(), drops ? null : sampler.value(field, move, moves));
     }
 
     private void tune(List<Move> moves, int index) {

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Coverage-guided search. Most plans cause no loss, so the score alone gives no direction. For each state that a run reaches, the
- * search keeps the best plan that reaches it, and varies the plans of rarely reached states most often.
+ * search keeps the best plan that reaches it, and varies the short plans of rarely reached states most often.
  */
 final class SearchAttacker implements Attacker {
     private static final int INITIAL_PLANS = 20;
-    private static final double FRESH_SHARE = 0.2;
-    private static final double CLIMBING_SHARE = 0.2;
+    private static final double FRESH_SHARE = 0.5;
+    private static final double CLIMBING_SHARE = 0.4;
     private static final int TOURNAMENT = 3;
     private static final Comparator<Attempt> QUALITY =
             Comparator.comparingLong(Attempt::rank).thenComparingInt(SearchAttacker::economy);
@@ -34,6 +34,10 @@ final class SearchAttacker implements Attacker {
 
         Niche(Attempt first) {
             best = first;
+        }
+
+        long cost() {
+            return visits << Math.min(16, best.proposal().plan().moves().size());
         }
     }
 
@@ -62,7 +66,7 @@ final class SearchAttacker implements Attacker {
         Niche rarest = niches.get(random.nextInt(niches.size()));
         for (int i = 1; i < TOURNAMENT; i++) {
             Niche other = niches.get(random.nextInt(niches.size()));
-            rarest = other.visits < rarest.visits ? other : rarest;
+            rarest = other.cost() < rarest.cost() ? other : rarest;
         }
         rarest.visits++;
         return Proposal.of(mutator.mutated(rarest.best.proposal().plan()));
