@@ -25,14 +25,19 @@ final class LedgerArena extends Arena {
 
     private final List<LedgerNode> ledgers = new ArrayList<>();
 
+    /** Greetings take most of a run's time. They matter only where nodes go offline or choose witnesses. */
+    private final boolean greets;
+
     LedgerArena(Challenge challenge, EventKernel kernel) {
         super(challenge, kernel);
+        this.greets =
+                !challenge.world().offline().isEmpty() || challenge.world().hasWitnesses();
     }
 
     @Override
     void start() {
         for (int node = 0; node < nodes(); node++) {
-            ledgers.add(new LedgerNode(this, node));
+            ledgers.add(new LedgerNode(this, node, greets));
         }
         after(MINUTE, "tick", this::tickAll);
         challenge
@@ -54,10 +59,12 @@ final class LedgerArena extends Arena {
         }
         long millis = 1000 * clockSeconds();
         MoneyNode money = ledgers.get(node).money;
-        Parcel greeting = StatementMessages.greeting(millis);
-        for (int other = 0; other < nodes(); other++) {
-            if (other != node && isOnline(other)) {
-                money.receive(members.peer(other), greeting, millis);
+        if (greets) {
+            Parcel greeting = StatementMessages.greeting(millis);
+            for (int other = 0; other < nodes(); other++) {
+                if (other != node && isOnline(other)) {
+                    money.receive(members.peer(other), greeting, millis);
+                }
             }
         }
         money.tick(millis);
@@ -95,8 +102,10 @@ final class LedgerArena extends Arena {
     @Override
     void tell(int node, Struct statement) {
         long millis = 1000 * clockSeconds();
-        money(node)
-                .receive(members.peer(Members.GATEWAY), StatementMessages.telling(millis, List.of(statement)), millis);
+        PeerId gateway = members.peer(Members.GATEWAY);
+        money(node).join(gateway, millis);
+        money(node).receive(gateway, StatementMessages.telling(millis, List.of(statement)), millis);
+        money(node).leave(gateway);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.session.NativeCall;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.wire.Hash;
@@ -19,15 +20,31 @@ final class LedgerNode {
     private final NativeLibrary natives;
     private final Map<String, NativeLibrary.Function> functions = new LinkedHashMap<>();
 
-    LedgerNode(Arena arena, int node) {
+    /** Without neighbours the node counts as online whenever it ticks. */
+    LedgerNode(Arena arena, int node, boolean hasNeighbours) {
         Members members = arena.members;
         this.arena = arena;
         this.self = members.peer(node);
-        this.money = new MoneyNode(members.identity(self), members.setup(node), arena.relay.observer(node));
+        MoneySetup usual = members.setup(node);
+        MoneySetup setup = hasNeighbours
+                ? usual
+                : new MoneySetup(
+                        usual.terms(),
+                        usual.introducedMicros(),
+                        0,
+                        usual.rateMicros(),
+                        false,
+                        usual.fromMillis(),
+                        usual.carried(),
+                        usual.provenSeconds(),
+                        usual.choices());
+        this.money = new MoneyNode(members.identity(self), setup, arena.relay.observer(node));
         this.natives = money.natives().added(NativeLibrary.empty());
         money.start(List.of(), 1000 * arena.clockSeconds());
         members.preload(money);
-        members.neighbours(node).forEach(neighbour -> money.join(neighbour, 1000 * arena.clockSeconds()));
+        if (hasNeighbours) {
+            members.neighbours(node).forEach(neighbour -> money.join(neighbour, 1000 * arena.clockSeconds()));
+        }
     }
 
     /** Calls a function of {@code shared/money.omt} that does not depend on the session. */
