@@ -6,6 +6,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.EarlyRefusal;
+import io.omerta.scenarios.run.HeapEstimate;
 import io.omerta.scenarios.run.IdleSettings;
 import io.omerta.scenarios.run.VersionNote;
 import java.util.concurrent.Callable;
@@ -52,6 +53,7 @@ public final class ValidateCommand implements Callable<Integer> {
                                     : " of " + scenario.variants().size() + " variants"));
             scenario.notes().facts().forEach((label, text) -> terminal.out().println("  " + label + ": " + text));
             VersionNote.warnings(scenario).forEach(warning -> terminal.out().println("  " + warning));
+            HeapEstimate.shortage(scenario).ifPresent(why -> terminal.out().println("  Warning: " + why));
             IdleSettings.of(scenario).forEach(warning -> terminal.out().println("  " + warning));
         }
         return CliExit.HELD.code();

@@ -9,7 +9,12 @@ import java.util.Optional;
  * compaction need the rest.
  */
 record LedgerCapacity(long locks, long accounts, long heapBytes) {
-    private static final long BYTES_PER_LOCK = 1_000;
+    /** A session takes 2.4 kB of the journal's 2 GiB, and the journal may double between compactions. */
+    private static final double LOCKS_MAX = 400_000;
+
+    /** A node that starts holds its ledger twice: as it was while listening, and as it acts. */
+    private static final long BYTES_PER_LOCK = 2_300;
+
     private static final long BYTES_PER_ACCOUNT = 1_000;
     private static final double WARNING_SHARE = 0.8;
 
@@ -23,6 +28,10 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
 
     /** 1 at the supported size. */
     double usedShare() {
+        return Math.max(heapShare(), locks / LOCKS_MAX);
+    }
+
+    private double heapShare() {
         return (locks * BYTES_PER_LOCK + accounts * BYTES_PER_ACCOUNT) / (heapBytes / 2.0);
     }
 
@@ -30,14 +39,21 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
         if (usedShare() < WARNING_SHARE) {
             return Optional.empty();
         }
+        if (heapShare() < WARNING_SHARE) {
+            return Optional.of(String.format(
+                    Locale.ROOT,
+                    "the ledger holds %,d of the %,.0f locks that a journal supports; the network needs a shorter grace period (\"omerta node money --grace DAYS\")",
+                    locks,
+                    LOCKS_MAX));
+        }
         long heapMib = heapBytes >> 20;
         return Optional.of(String.format(
                 Locale.ROOT,
                 "the ledger holds %,d locks and %,d accounts, %.0f %% of what a heap of %d MiB supports; restart the node with OMERTA_JAVA_OPTS=-Xmx%dm",
                 locks,
                 accounts,
-                100 * usedShare(),
+                100 * heapShare(),
                 heapMib,
-                heapMib * (long) Math.ceil(2 * usedShare())));
+                heapMib * (long) Math.ceil(2 * heapShare())));
     }
 }

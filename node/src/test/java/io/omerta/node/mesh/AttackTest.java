@@ -299,7 +299,7 @@ class AttackTest {
                 List.of(victim),
                 List.of(),
                 1,
-                1_800_000_000_000L);
+                1_800_003_600_000L - Announcement.LIFETIME_MILLIS); // expires in an hour
         connect();
         b.sendRaw(a, MessageKind.ANNOUNCEMENTS, PeerBook.encode(List.of(lie)));
         network.runFor(3700 * SECOND);

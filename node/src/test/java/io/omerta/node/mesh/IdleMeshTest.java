@@ -77,7 +77,6 @@ class IdleMeshTest {
 
         long bytesPerDay =
                 12 * (after.bytes() - before.bytes() + IP_AND_UDP_BYTES * (after.datagrams() - before.datagrams()));
-        System.out.println("PERDAY " + bytesPerDay);
         assertTrue(bytesPerDay > 500_000 && bytesPerDay < 1_000_000, bytesPerDay + " bytes");
         assertEquals(List.of(), hub.left);
         left.send(right, new byte[1]); // the first announcement of the receiver has expired by now

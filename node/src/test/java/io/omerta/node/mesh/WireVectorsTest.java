@@ -125,7 +125,7 @@ class WireVectorsTest {
                 List.of(INITIATOR, RESPONDER),
                 List.of(b.identity.peerId()),
                 5,
-                CLOCK);
+                CLOCK + 3_600_000 - Announcement.LIFETIME_MILLIS); // expires in an hour
         note(
                 "message-announcements",
                 MessageKind.encode(MessageKind.ANNOUNCEMENTS, PeerBook.encode(List.of(announcement))));

@@ -33,7 +33,7 @@ final class MeteredSchema {
             "version",
             new IntegerSchema(1, 2),
             "1",
-            "Version of the protocol that sessions are held by; that of \"schema_version\" if it is not given. A"
+            "Protocol version of the sessions; by default that of \"schema_version\". A"
                     + " variant may set the other one, to compare.");
 
     private static final Key<Long> DEALT = Key.withDefault(
@@ -71,7 +71,7 @@ final class MeteredSchema {
             "What nodes gossip. \"statements\": locks and claims, as live nodes do. \"live\": chain heads and blocks too,"
                     + " on which no payment depends. \"legacy\": without negotiated features; the default with an older cassette.");
     private static final Key<NodeSelector> LAPTOPS = Key.withDefault(
-            "laptops", SelectorSchema.NODES, "{fraction: 0}", "Nodes that sleep for a part of each day.");
+            "laptops", SelectorSchema.NODES, "{fraction: 0}", "Nodes that are suspended for a part of each day.");
     private static final Key<Long> AWAKE_HOURS = Key.withDefault(
             "awake_hours",
             new IntegerSchema(1, 23),
@@ -91,7 +91,7 @@ final class MeteredSchema {
             "10 min",
             "Time from the start of service until the consumer leaves.");
     private static final Key<Long> LIMIT =
-            Key.required("limit", QuantitySchema.moneyAtLeast(1), "Up to what the meters may sign.");
+            Key.required("limit", QuantitySchema.moneyAtLeast(1), "The most that the meters may sign for.");
     private static final Key<Absence> AWAY = Key.optional(
             "away",
             ObjectSchema.of(
@@ -109,12 +109,12 @@ final class MeteredSchema {
             "without",
             new ListSchema<>("rules", ChoiceSchema.of(MoneyRule.class), 0, MoneyRule.values().length),
             "[]",
-            "Rules of money that nobody keeps, for controls.");
+            "Ledger rules to turn off, for control runs.");
 
     private static final Key<Long> BOOT = Key.withDefault(
             "boot", QuantitySchema.durationAtLeast(0), "35 s", "Time from the request until the VM serves.");
     private static final Key<Double> BOOT_FAILURES =
-            Key.withDefault("boot_failures", ProbabilitySchema.share(), "0.01", "Share that never comes up.");
+            Key.withDefault("boot_failures", ProbabilitySchema.share(), "0.01", "Share of VMs that fail to boot.");
     private static final Key<Long> BREAKS_AFTER = Key.optional(
             "breaks_after",
             QuantitySchema.durationAtLeast(1),
@@ -131,7 +131,7 @@ final class MeteredSchema {
             "Life cycle of rented VMs. A VM is also lost when its host crashes.");
 
     private static final Key<String> JOB_CONSUMER =
-            Key.required("consumer", TextSchema.reference(Names.Kind.NODE, "node_0"), "Whose job it is.");
+            Key.required("consumer", TextSchema.reference(Names.Kind.NODE, "node_0"), "The node that runs the job.");
     private static final Key<Long> TASKS =
             Key.required("tasks", new IntegerSchema(1, 1_000_000), "How many tasks it has.");
     private static final Key<Long> WORK =
@@ -147,7 +147,7 @@ final class MeteredSchema {
             "saving",
             QuantitySchema.durationAtLeast(0),
             "5 s",
-            "How long saving takes, in which a task does not go on.");
+            "Time to save a checkpoint, during which the task pauses.");
     private static final Key<Job> JOB = Key.optional(
             "job",
             ObjectSchema.of(

@@ -46,7 +46,7 @@ final class SessionsSchema {
     private static final long OLDEST_NANOS = 19_675 * 86_400_000_000_000L;
 
     private static final Key<NodeSelector> CONSUMERS =
-            Key.withDefault("consumers", SelectorSchema.NODES, "all", "Nodes that begin sessions by themselves.");
+            Key.withDefault("consumers", SelectorSchema.NODES, "all", "Nodes that start random sessions.");
     private static final Key<NodeSelector> PROVIDERS =
             Key.withDefault("providers", SelectorSchema.NODES, "all", "Nodes that provide VMs.");
     private static final Key<NodeSelector> WITNESSES =
@@ -99,7 +99,10 @@ final class SessionsSchema {
                     + " age; its newcomers are \"metered.strangers\".");
 
     private static final Key<Long> SESSIONS = Key.withDefault(
-            "sessions", new IntegerSchema(0, 10_000_000), "0", "Sessions that begin by themselves, one after another.");
+            "sessions",
+            new IntegerSchema(0, 10_000_000),
+            "0",
+            "Number of sessions between random consumers and providers.");
     private static final Key<WorkloadSpec.Arrivals> LAW = Key.withDefault(
             "arrivals",
             ChoiceSchema.of(WorkloadSpec.Arrivals.class),
@@ -118,7 +121,7 @@ final class SessionsSchema {
     private static final Key<Long> AT =
             Key.required("at", QuantitySchema.durationAtLeast(0), "When the consumer asks for it.");
     private static final Key<String> CONSUMER =
-            Key.required("consumer", TextSchema.reference(Names.Kind.NODE, "node_0"), "Who locks its funds.");
+            Key.required("consumer", TextSchema.reference(Names.Kind.NODE, "node_0"), "The node that locks its funds.");
     private static final Key<String> PROVIDER =
             Key.required("provider", TextSchema.reference(Names.Kind.NODE, "node_1"), "The provider.");
     private static final Key<Long> LOCK_AMOUNT =
@@ -155,7 +158,7 @@ final class SessionsSchema {
             ChoiceSchema.of(Signing.class),
             "simulation",
             "How peers sign: by keyed hashes that nobody in the simulation can forge, or with ed25519 as live nodes do."
-                    + " Unverified is a control: they sign, and nobody looks at it.");
+                    + " Unverified is a control: signatures are not checked.");
     private static final Key<Map<String, ProtocolParameters.Given>> PARAMETERS = Key.optional(
             "parameters",
             ProtocolParameters.SCHEMA,
@@ -165,7 +168,7 @@ final class SessionsSchema {
             "changes",
             ProtocolChanges.SCHEMA,
             "none",
-            "Other texts in the protocol files, to see what becomes of sessions without one of their rules. Every node"
+            "Text replacements in the protocol files, for example to remove a rule. Every node"
                     + " runs the changed files.");
 
     private static final Key<NodeSelector> FAULTY_NODES = Key.required("nodes", SelectorSchema.NODES, "Which nodes.");
@@ -173,7 +176,7 @@ final class SessionsSchema {
             "behaviour",
             ChoiceSchema.of(Behaviour.class),
             "as-written",
-            "What they do instead of keeping to the protocol; as-written is to do what the files say that they run.");
+            "How they deviate from the protocol; as-written only follows their own protocol files.");
     private static final Key<ProtocolChanges.Changed> FAULTY_CHANGES = Key.optional(
             "changes",
             ProtocolChanges.SCHEMA,
@@ -207,13 +210,12 @@ final class SessionsSchema {
                     0,
                     100),
             "[]",
-            "Nodes that do not keep to the protocol; they do not count in properties. The first group that has a node"
-                    + " counts.");
+            "Byzantine nodes; properties do not judge them. The first group that has a node" + " counts.");
     private static final Key<Long> CHECK_ONE_IN = Key.withDefault(
             "check_one_in",
             new IntegerSchema(1, 1_000_000),
             "1",
-            "Of how many sessions one is checked against the invariants of the protocol files, which verify many"
+            "One in this many sessions is checked against the invariants of the protocol files, which verify many"
                     + " signatures; the session's id decides. The other properties are checked in every session.");
 
     private static final Key<Engine> ENGINE = Key.withDefault(
@@ -227,8 +229,8 @@ final class SessionsSchema {
             "trace",
             ChoiceSchema.of(SessionsSpec.Traced.class),
             "bytes",
-            "What the trace hashes of a message: its bytes, which are made and signed for that, or the values that they would be"
-                    + " made from, which takes less time. The same happens either way, but the trace's hash is another.");
+            "What the trace hashes of a message: its encoded and signed bytes, or its values, which is faster."
+                    + " Only the trace hash differs.");
     private static final Key<List<Tampering>> WAYS = Key.required(
             "ways",
             new ListSchema<>("ways", ChoiceSchema.of(Tampering.class), 1, 100),
@@ -237,7 +239,7 @@ final class SessionsSchema {
                     + " (alter), cut off (truncate), with bytes behind them (extend); or bytes are sent that nobody sent"
                     + " (noise). A way that is named twice is taken twice as often.");
     private static final Key<Double> SHARE = Key.withDefault(
-            "share", ProbabilitySchema.share(), "0.2", "Share of the messages beside which a tampered one is sent.");
+            "share", ProbabilitySchema.share(), "0.2", "Share of messages that also get a tampered copy.");
     private static final Key<NetworkAttacker.Plan> WIRE = Key.optional(
             "wire",
             ObjectSchema.of(
@@ -252,7 +254,7 @@ final class SessionsSchema {
             "openings_give_way",
             new BooleanSchema(),
             "true",
-            "Whether a node that has as many sessions as it may forgets one that was only opened to take a new one."
+            "Whether a node at its session limit evicts a merely opened session to accept a new one."
                     + " False is a control: then it refuses the new one.");
 
     private static final Key<NodeSelector> VICTIMS =
@@ -301,7 +303,7 @@ final class SessionsSchema {
 
     static final UnionSchema.Kind<SessionsSpec> KIND = new UnionSchema.Kind<>(
             "sessions",
-            "Sessions of the protocol: the machines that a live node runs. Properties are checked after every event.",
+            "Sessions of the protocol: the state machines that a live node runs. Properties are checked after every event.",
             ObjectSchema.of(
                             "sessions",
                             List.of(
@@ -353,7 +355,7 @@ final class SessionsSchema {
                 && reach != Reach.SETTLEMENT) {
             fields.problem(
                     REACH,
-                    "whole peers go through with every session",
+                    "full nodes complete every session",
                     "leave \"until\" out, or learn from the scenario by \"knowledge: given\"");
         }
     }

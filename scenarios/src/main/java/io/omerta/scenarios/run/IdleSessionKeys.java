@@ -106,7 +106,7 @@ final class IdleSessionKeys {
                     case NOTHING -> "";
                     case VERSION_1 -> spec.runsVersion(1) ? "" : otherVersion(spec);
                     case VERSION_2 -> spec.runsVersion(2) ? "" : otherVersion(spec);
-                    case WHOLE_PEERS -> spec.isOfWholePeers() ? "" : "whole peers (\"knowledge: gossip\")";
+                    case WHOLE_PEERS -> spec.isOfWholePeers() ? "" : "full nodes (\"knowledge: gossip\")";
                 };
         if (!lack.isEmpty()) {
             idle.add(sentence(key + ".behaviour " + ChoiceSchema.word(behaviour), "it needs " + lack));
@@ -118,7 +118,7 @@ final class IdleSessionKeys {
 
     private static void addKnowledge(SessionsSpec spec, List<String> idle) {
         if (spec.isMetered() && spec.knowledge() == Knowledge.OWN) {
-            idle.add(sentence("knowledge own", "peers of version 2 always gossip"));
+            idle.add(sentence("knowledge own", "protocol v2 nodes always gossip"));
         }
         if (spec.isMetered() && spec.runsVersion(1) && spec.metered().gossip() == NodeGossip.LIVE) {
             idle.add(sentence("metered.gossip live", "a network that starts with protocol v1 uses legacy gossip"));

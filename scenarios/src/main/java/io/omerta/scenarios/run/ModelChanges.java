@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.sim.network.gossipsub.GossipSubSpec;
 import io.omerta.sim.network.mining.MiningSpec;
+import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.record.Metric;
@@ -25,10 +26,18 @@ public final class ModelChanges {
     private record Change(Predicate<WorkloadSpec> affects, String reason) {}
 
     /** The first is revision 1. Append one whenever the trace of an unchanged scenario changes. */
-    private static final List<Change> REVISIONS = List.of(new Change(
-            workload -> workload instanceof SessionsSpec sessions && !sessions.startsWithHeads(),
-            "protocol v2 nodes now announce most statements with the next greeting, and simulated ones gossip no"
-                    + " chains; run the scenario again, or set workload.metered.gossip to legacy"));
+    private static final List<Change> REVISIONS = List.of(
+            new Change(
+                    workload -> workload instanceof SessionsSpec sessions && !sessions.startsWithHeads(),
+                    "protocol v2 nodes now announce most statements with the next greeting, and simulated ones gossip no"
+                            + " chains; run the scenario again, or set workload.metered.gossip to legacy"),
+            new Change(
+                    workload -> workload instanceof PaymentsSpec payments
+                            && payments.purchases().perDay() > 0,
+                    "honest payments now draw each delay from the statement and the peer, and expire during the run"),
+            new Change(
+                    workload -> workload instanceof SessionsSpec sessions && sessions.isMetered(),
+                    "a consumer now pays only the advance for a VM that it never reached"));
 
     private ModelChanges() {}
 

@@ -16,6 +16,7 @@ public final class ScenarioRun {
 
     /** One that has not begun; {@link Rounds} runs it. */
     ScenarioRun(Scenario scenario, RunContext context) {
+        HeapEstimate.requireRoom(scenario);
         this.scenario = scenario;
         this.context = context;
         this.variants = scenario.variants().isEmpty()

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Marks runs whose sessions are held by version 1 of the protocol, which does not guarantee what version 2 does. */
+/** Marks runs whose sessions use protocol v1, which lacks the guarantees of protocol v2. */
 public final class VersionNote {
     private static final String VERSION = "workload.version";
 
@@ -58,8 +58,8 @@ public final class VersionNote {
                 ? "this run"
                 : (old.size() == 1 ? "the variant " : "the variants ") + String.join(", ", old);
         boolean isDrawn = old.stream().map(variants::get).anyMatch(VersionNote::drawsVersion);
-        return List.of("Sessions of " + whose + (isDrawn ? " may be" : " are")
-                + " held by version 1 of the protocol. Money in them is not safe from what version 2 withstands.");
+        return List.of("Sessions of " + whose + (isDrawn ? " may use" : " use")
+                + " protocol v1, which is open to attacks that protocol v2 resists.");
     }
 
     private static boolean drawsVersion(Scenario scenario) {

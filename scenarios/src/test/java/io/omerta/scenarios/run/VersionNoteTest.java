@@ -21,7 +21,7 @@ class VersionNoteTest {
     /** Whose sessions each note is about. */
     private static List<String> whose(Map<String, Scenario> variants) {
         return VersionNote.of(new TreeMap<>(variants)).stream()
-                .map(note -> note.replaceFirst("Sessions of (.*) are held by version 1 .*", "$1"))
+                .map(note -> note.replaceFirst("Sessions of (.*) use protocol v1, .*", "$1"))
                 .toList();
     }
 
@@ -52,7 +52,7 @@ class VersionNoteTest {
 
         assertEquals(List.of(), VersionNote.of(Map.of("", Runs.scenario(sessions))));
         assertEquals(1, notes.size());
-        assertTrue(notes.get(0).startsWith("Sessions of this run may be held by version 1"), notes::toString);
+        assertTrue(notes.get(0).startsWith("Sessions of this run may use protocol v1"), notes::toString);
     }
 
     @Test

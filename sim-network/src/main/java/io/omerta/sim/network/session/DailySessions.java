@@ -94,7 +94,9 @@ final class DailySessions {
             for (double at = stream.nextExponential() / perDay; at < 1; at += stream.nextExponential() / perDay) {
                 if (!providers.isEmpty()) {
                     int provider = providers.get(stream.nextInt(providers.size()));
-                    note(consumer, provider);
+                    if (spec.startsWithHeads()) {
+                        note(consumer, provider);
+                    }
                     long timeNanos = kernel.now() + FIRST_NANOS + (long) (at * lengthNanos);
                     kernel.schedule(timeNanos, 0, session, consumer, provider, day, 0, null);
                 }

@@ -1,0 +1,29 @@
+package io.omerta.node.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LedgerCapacityTest {
+    private static final long DEFAULT_HEAP = 384L << 20;
+
+    @Test
+    void aDefaultNodeWarnsBeforeItsSupportedSize() {
+        assertEquals(Optional.empty(), new LedgerCapacity(64_000, 4_000, DEFAULT_HEAP).warning());
+        assertEquals(
+                Optional.of("the ledger holds 80,000 locks and 5,000 accounts, 94 % of what a heap of 384 MiB supports;"
+                        + " restart the node with OMERTA_JAVA_OPTS=-Xmx768m"),
+                new LedgerCapacity(80_000, 5_000, DEFAULT_HEAP).warning());
+        assertEquals(Optional.empty(), new LedgerCapacity(80_000, 5_000, 2 * DEFAULT_HEAP).warning());
+    }
+
+    @Test
+    void noHeapLiftsTheLimitOfTheJournal() {
+        assertTrue(new LedgerCapacity(350_000, 20_000, 64L << 30)
+                .warning()
+                .orElseThrow()
+                .contains("grace period"));
+    }
+}
