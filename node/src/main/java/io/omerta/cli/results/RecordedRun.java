@@ -12,6 +12,7 @@ import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.redteam.Campaign;
 import io.omerta.scenarios.run.ModelChanges;
 import io.omerta.scenarios.run.RunComparison;
 import io.omerta.scenarios.run.RunDirectory;
@@ -51,6 +52,10 @@ public record RecordedRun(Path directory, Scenario scenario, TraceFile.Content r
      * @throws InvalidInputException if the directory is not that of a run, or files the scenario needs are gone
      */
     public static RecordedRun open(Path directory) {
+        if (Files.exists(directory.resolve(Campaign.LOG))) {
+            throw new InvalidInputException(directory
+                    + " holds a campaign; repeat its \"omerta redteam\" command with --replay, or open its index.html");
+        }
         TraceFile.Content recorded = TraceFile.read(directory);
         Path file = directory.resolve("scenario.resolved.yaml");
         // Programs that kept no copies of its files have left them beside the scenario.

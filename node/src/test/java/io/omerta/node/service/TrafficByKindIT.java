@@ -139,13 +139,7 @@ class TrafficByKindIT {
             underWay += messages(node.peer().traffic().sent())
                     - messages(node.peer().traffic().received());
         }
-        return underWay == 0 && nodes.stream().noneMatch(TrafficByKindIT::isAuditing);
-    }
-
-    /** Its requests may still wait for the disk, and the next step of the clock would repeat them. */
-    private static boolean isAuditing(RunningNode node) {
-        return node.peer().book().machines().values().stream()
-                .anyMatch(machine -> machine.state().name().equals("GATHERING"));
+        return underWay == 0;
     }
 
     private static long messages(Traffic traffic) {
@@ -164,10 +158,6 @@ class TrafficByKindIT {
                 TestNodes.await(this::isAllDelivered);
             }
         }
-        nodes.forEach(n -> System.out.println("DBG "
-                + n.peer().book().machines().keySet().stream()
-                        .map(k -> k.transaction() + k.role())
-                        .toList()));
         Map<String, Double> sent = new TreeMap<>();
         for (URI page : pages) {
             try (InputStream body = page.toURL().openStream()) {

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * @param cheaper what to run instead
  */
 public record HeapEstimate(double bytes, String cause, String cheaper) {
-    private static final double FULL_NODE_BYTES = 15_000;
+    private static final double FULL_NODE_BYTES = 20_000;
     private static final double LINK_BYTES = 400;
     private static final double LOCK_COPY_BYTES = 500;
     private static final double V1_PAIR_BYTES = 800;

@@ -40,7 +40,6 @@ class FullNodeHeapIT {
 
     private static void assertEstimated(Scenario scenario, Cost cost) {
         double estimate = HeapEstimate.of(scenario).orElseThrow().bytes();
-        System.out.println("HEAP " + estimate + " " + cost.heapBytes + " " + cost.metrics.get("sessions.settled"));
         assertTrue(estimate < cost.heapBytes && cost.heapBytes < 3 * estimate, estimate + " against " + cost.heapBytes);
     }
 
