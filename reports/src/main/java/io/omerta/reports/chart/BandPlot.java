@@ -2,13 +2,21 @@ package io.omerta.reports.chart;
 
 import java.awt.BasicStroke;
 import java.awt.Color;
+import java.awt.Graphics2D;
+import java.awt.RenderingHints;
 import java.awt.Shape;
 import java.awt.geom.Ellipse2D;
+import java.awt.geom.Line2D;
+import java.awt.geom.PathIterator;
+import java.awt.geom.Rectangle2D;
 import java.io.Serial;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.batik.svggen.SVGGraphics2D;
 import org.jfree.chart.axis.ValueAxis;
+import org.jfree.chart.plot.CrosshairState;
 import org.jfree.chart.plot.DatasetRenderingOrder;
+import org.jfree.chart.plot.PlotRenderingInfo;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.renderer.xy.DeviationRenderer;
 import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
@@ -16,7 +24,10 @@ import org.jfree.data.xy.DefaultXYDataset;
 import org.jfree.data.xy.YIntervalSeries;
 import org.jfree.data.xy.YIntervalSeriesCollection;
 
-/** Lines and areas over two numeric axes, all areas under all lines. */
+/**
+ * Lines and areas over two numeric axes, all areas under all lines. Antialiased paths are the slowest part of a PNG, so there it fills
+ * areas without antialiasing and draws solid lines segment by segment: Java 2D does both in native code.
+ */
 final class BandPlot {
     private static final double DOT = 6;
 
@@ -49,12 +60,41 @@ final class BandPlot {
 
     XYPlot plot(ValueAxis x, ValueAxis y) {
         // The first renderer draws the grid, so it is there even if no series has a band.
-        XYPlot plot = new XYPlot(bands, x, y, bandRenderer);
+        XYPlot plot = new AreasFirst(bands, x, y, bandRenderer);
         ChartStyle.styleXyPlot(plot);
         plot.setDataset(1, lines);
         plot.setRenderer(1, lineRenderer);
         plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);
         return plot;
+    }
+
+    private static boolean isRaster(Graphics2D graphics) {
+        return !(graphics instanceof SVGGraphics2D);
+    }
+
+    /** The edge of an area is pale or lies under a line. */
+    private static final class AreasFirst extends XYPlot {
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        AreasFirst(YIntervalSeriesCollection areas, ValueAxis x, ValueAxis y, DeviationRenderer renderer) {
+            super(areas, x, y, renderer);
+        }
+
+        @Override
+        public boolean render(
+                Graphics2D graphics, Rectangle2D area, int dataset, PlotRenderingInfo info, CrosshairState crosshair) {
+            if (dataset > 0 || !isRaster(graphics)) {
+                return super.render(graphics, area, dataset, info, crosshair);
+            }
+            Graphics2D plain = (Graphics2D) graphics.create();
+            try {
+                plain.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_OFF);
+                return super.render(plain, area, dataset, info, crosshair);
+            } finally {
+                plain.dispose();
+            }
+        }
     }
 
     /** Draws a line as one path, and a dot for a point that no line reaches. */
@@ -71,6 +111,26 @@ final class BandPlot {
             Shape dot = new Ellipse2D.Double(-DOT / 2, -DOT / 2, DOT, DOT);
             setDefaultShape(dot);
             setAutoPopulateSeriesShape(false);
+        }
+
+        @Override
+        protected void drawFirstPassShape(Graphics2D graphics, int pass, int series, int item, Shape path) {
+            BasicStroke stroke = (BasicStroke) getItemStroke(series, item);
+            if (stroke.getDashArray() != null || !isRaster(graphics)) {
+                super.drawFirstPassShape(graphics, pass, series, item, path);
+                return;
+            }
+            graphics.setPaint(getItemPaint(series, item));
+            graphics.setStroke(new BasicStroke(stroke.getLineWidth())); // square ends close the joins
+            Line2D segment = new Line2D.Double();
+            double[] to = new double[6];
+            for (PathIterator points = path.getPathIterator(null); !points.isDone(); points.next()) {
+                int kind = points.currentSegment(to);
+                segment.setLine(segment.getX2(), segment.getY2(), to[0], to[1]);
+                if (kind == PathIterator.SEG_LINETO) {
+                    graphics.draw(segment);
+                }
+            }
         }
 
         @Override

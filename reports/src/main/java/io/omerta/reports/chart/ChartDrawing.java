@@ -48,11 +48,11 @@ public final class ChartDrawing {
 
     /**
      * @throws IllegalArgumentException if the arrays of the chart do not fit each other
-     * @throws IllegalStateException if this machine has no font; the message is one line for people
+     * @throws IllegalStateException if this computer has no font; the message is one line for people
      */
     public static ChartDrawing of(Chart chart, ChartContext context) {
         if (!Fonts.areThere()) {
-            throw new IllegalStateException("charts need a font and this machine has none; " + Fonts.REMEDY);
+            throw new IllegalStateException("charts need a font and this computer has none; " + Fonts.REMEDY);
         }
         synchronized (LIBRARIES) {
             return laidOut(chart, context);

@@ -10,8 +10,8 @@ import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 
 /**
- * Writes drawings as PNG (W3C, "Portable Network Graphics", 2003) without trying out filters, which are for photographs: the
- * writer of the Java runtime spends most of a report's time on them.
+ * Writes drawings as PNG (W3C, "Portable Network Graphics", 2003). ImageIO at the same compression level takes three times as
+ * long, which adds over 5 % to a short run.
  */
 final class PngImage {
     private static final byte[] SIGNATURE = {(byte) 0x89, 'P', 'N', 'G', '\r', '\n', 0x1A, '\n'};

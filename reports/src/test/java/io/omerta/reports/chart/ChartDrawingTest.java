@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TimeZone;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
@@ -135,6 +136,23 @@ final class ChartDrawingTest {
         BufferedImage image = ImageIO.read(new ByteArrayInputStream(drawing.png()));
         assertEquals(2 * Integer.parseInt(viewBox[2]), image.getWidth());
         assertEquals(2 * Integer.parseInt(viewBox[3]), image.getHeight());
+    }
+
+    @Test
+    void pngJoinsThePointsOfALineButNotItsGaps() throws IOException {
+        Chart chart = lines(Y, new double[] {0, 1, 2, 3, 4, 5}, new double[] {1, 3, 2, Double.NaN, 2, 3});
+        BufferedImage image =
+                ImageIO.read(new ByteArrayInputStream(ChartDrawing.of(chart).png()));
+        int ink = ChartStyle.colour(0).getRGB();
+        String columns = IntStream.range(0, image.getWidth())
+                .mapToObj(
+                        x -> IntStream.range(0, image.getHeight()).anyMatch(y -> image.getRGB(x, y) == ink) ? "#" : " ")
+                .collect(Collectors.joining());
+
+        String[] stretches = columns.strip().split(" +");
+
+        assertEquals(2, stretches.length);
+        assertEquals(2, (double) stretches[0].length() / stretches[1].length(), 0.05);
     }
 
     @Test
