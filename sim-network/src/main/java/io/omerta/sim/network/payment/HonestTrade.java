@@ -19,7 +19,7 @@ final class HonestTrade {
     private static final long DAY = AwakeTimes.DAY;
 
     /** Rows of the table of wishes, which would otherwise fill the heap of a long run. */
-    private static final int WISHES_MAX = 100_000;
+    private static final int WISHES_MAX = 1_000_000;
 
     private final PaymentsSpec spec;
     private final Society society;
