@@ -35,22 +35,23 @@ class PaymentDisputesTest {
 
     @Test
     void rivalsOnBothSidesOfALongDivision() {
-        String division = LIMITS + "a division of the network held news back for over half an hour";
+        String division = LIMITS + "a partition delayed gossip for over half an hour";
         String news = "workload.news={split_at: 30 min, split_for: 6 h}";
         assertEquals(
-                "node_0 vouches for " + SALE + ", node_4 for its rival, the lock of 10 cr from thief to mule that"
+                "node_0 vouches for " + SALE
+                        + ", node_4 for a conflicting lock, the lock of 10 cr from thief to mule that"
                         + " starts at 121 min" + division,
                 measured("one-word", news));
         assertEquals(
-                "10 cr unpaid, first: node_0 served 10 cr on " + SALE + ", and node_4 refuses it for a rival"
-                        + division,
+                "10 cr unpaid, first: node_0 served 10 cr on " + SALE
+                        + ", and node_4 refuses it because of a conflicting lock" + division,
                 measured("relied-is-paid", news));
     }
 
     @Test
     void slowNewsIsALimit() {
         String text = measured("one-word", "workload.news={within: 5 h}");
-        assertTrue(text.endsWith(LIMITS + "news takes over half an hour"), text);
+        assertTrue(text.endsWith(LIMITS + "gossip takes over half an hour"), text);
     }
 
     @Test
@@ -70,7 +71,9 @@ class PaymentDisputesTest {
                 "workload.awake_hours=8",
                 "workload.attack.moves[1].at=5 h",
                 "workload.attack.accounts=[{name: thief, money: 11 cr}, {name: 'liar-{n}', times: 3, dealt: 70 cr}]");
-        assertTrue(text.contains(" slept, and took the word of a jury in which liars had 60 % of the belief"), text);
+        assertTrue(
+                text.contains(" was offline, and followed a jury in which Byzantine nodes had 60 % of the trust"),
+                text);
     }
 
     /** Who believes two cannot get three answers. */

@@ -31,12 +31,12 @@ final class Disputes {
     /** Two locks that follow the same one both stand. */
     String rivals(Voice one, Voice other) {
         return name(one.peer()) + " vouches for " + describe(one.lock()) + ", " + name(other.peer())
-                + " for its rival, " + describe(other.lock()) + limits(List.of(one, other), false);
+                + " for a conflicting lock, " + describe(other.lock()) + limits(List.of(one, other), false);
     }
 
     /** One has given the provider what the other has given back to the owner. */
     String amounts(Voice paid, Voice cap) {
-        return name(paid.peer()) + " counts " + credits(paid.micros()) + " as paid by " + describe(paid.lock()) + ", "
+        return name(paid.peer()) + " confirms " + credits(paid.micros()) + " as paid by " + describe(paid.lock()) + ", "
                 + name(cap.peer()) + " at most " + credits(cap.micros()) + limits(List.of(paid, cap), false);
     }
 
@@ -44,10 +44,12 @@ final class Disputes {
     String unpaid(Sale sale, Voice counted, long seconds) {
         Books books = society.ledgers().ofLock(counted.peer(), sale.lock(), seconds);
         String why = books.own().counts(sale.lock().id())
-                ? "counts " + credits(counted.micros())
+                ? "confirms " + credits(counted.micros())
                 : books.isQuiet(sale.lock().id())
-                        ? "does not count the money behind it"
-                        : books.hasRival(sale.lock().id()) ? "refuses it for a rival" : "does not count it";
+                        ? "does not confirm the money behind it"
+                        : books.hasRival(sale.lock().id())
+                                ? "refuses it because of a conflicting lock"
+                                : "does not confirm it";
         return name(sale.seller()) + " served " + credits(sale.servedMicros()) + " on " + describe(sale.lock())
                 + ", and " + name(counted.peer()) + " " + why
                 + limits(List.of(new Voice(sale.seller(), sale.lock(), 0), counted), sale.reliedOnOthers());
@@ -56,10 +58,10 @@ final class Disputes {
     private String limits(List<Voice> voices, boolean isOnWord) {
         Set<String> met = new LinkedHashSet<>();
         if (news.withinSeconds() > NEWS_SECONDS) {
-            met.add("news takes over half an hour");
+            met.add("gossip takes over half an hour");
         } else if (news.splitSeconds() + news.withinSeconds() > NEWS_SECONDS
                 && voices.stream().anyMatch(voice -> news.splitAtSeconds() <= over(voice.lock()))) {
-            met.add("a division of the network held news back for over half an hour");
+            met.add("a partition delayed gossip for over half an hour");
         }
         if (isOnWord) {
             met.add("the provider took the money on the word of others");
@@ -67,7 +69,7 @@ final class Disputes {
         for (Voice voice : voices) {
             sleep(voice).ifPresent(met::add);
             if (isLonely(voice.lock())) {
-                met.add("fewer than four were awake for the hour of a lock");
+                met.add("fewer than four were online for the hour of a lock");
             }
         }
         return met.isEmpty() ? "" : "; limits of the guarantees that were met: " + String.join("; ", met);
@@ -79,9 +81,9 @@ final class Disputes {
         if (society.awake().wasAwake(peer.number(), 0, over(voice.lock()))) {
             return Optional.empty();
         }
-        return Optional.of(name(peer) + " slept"
+        return Optional.of(name(peer) + " was offline"
                 + peer.liarsPercent(voice.lock().id())
-                        .map(liars -> ", and took the word of a jury in which liars had " + liars + " % of the belief")
+                        .map(liars -> ", and followed a jury in which Byzantine nodes had " + liars + " % of the trust")
                         .orElse(""));
     }
 

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What providers were paid in the books of everybody else, and whether those contradict each other. */
+/** What providers were paid in every ledger else, and whether those contradict each other. */
 final class PaymentFindings {
     private static final double MICROS = 1e6;
 
@@ -169,20 +169,19 @@ final class PaymentFindings {
         seen.add(Observation.count("payments.locks", "locks that were shown to anybody", (double)
                 (society.locks().size() + society.forgottenLocks())));
         seen.add(Observation.count(
-                "payments.counting", "locks that count with some honest peer", ifAudited(countingLocks)));
+                "payments.counting", "locks confirmed by some honest peer", ifAudited(countingLocks)));
         seen.add(Observation.count("payments.sold", "locks that were served", ifAudited(sold)));
         seen.add(Observation.count(
                 "payments.refused", "locks of honest consumers that were not served", ifAudited(refused)));
-        seen.add(new Observation(
-                "payments.served", "machine time served, at its price", "cr", ifAudited(served / MICROS)));
+        seen.add(new Observation("payments.served", "VM time served, at its price", "cr", ifAudited(served / MICROS)));
         seen.add(new Observation(
                 "payments.unpaid",
-                "of that, what some honest peer does not count as paid",
+                "of that, what some honest peer does not confirm as paid",
                 "cr",
                 ifAudited(unpaid / MICROS)));
         seen.add(new Observation(
                 "payments.overspent",
-                "machine time that the attacker got beyond its money",
+                "VM time that the attacker got beyond its money",
                 "cr",
                 ifAudited(overspent() / MICROS)));
         seen.add(new Observation(
@@ -201,7 +200,7 @@ final class PaymentFindings {
                 .ofFinished(sold, (long) sold + refused));
         seen.add(Observation.count(
                 "attack.tries",
-                "attacks that were thought through, of which the worst was carried out",
+                "attacks tried, of which the worst was run",
                 spec.attack().tries()));
         return seen;
     }
@@ -222,7 +221,7 @@ final class PaymentFindings {
                                 + firstContradiction);
         Check paid = new Check(
                 "relied-is-paid",
-                "what a provider could rely on is paid to it in the books of everybody",
+                "what a provider could rely on is paid to it in every ledger",
                 reliedUnpaid == 0,
                 reliedUnpaid == 0
                         ? "sales checked: " + reliable
@@ -234,7 +233,7 @@ final class PaymentFindings {
 
     private Check unlessIdle(Check check, int cases, String reason) {
         if (!audited) {
-            return check.idle("the run ended before the books were audited");
+            return check.idle("the run ended before the ledgers were audited");
         }
         return cases == 0 ? check.idle(reason) : check;
     }

@@ -45,7 +45,7 @@ public final class PaymentsSchema implements WorkloadKinds {
             "days",
             new IntegerSchema(1, 3_650),
             "3",
-            "On how many days something begins. Four more follow, until everything counts that ever will.");
+            "Days with purchases and attacks. Four more follow, in which ledgers settle.");
     private static final Key<Long> BALANCE = Key.withDefault(
             "balance", QuantitySchema.moneyAtLeast(0), "100 cr", "What every peer has when the run begins.");
     private static final Key<Long> HOURLY_RATE =
@@ -81,12 +81,12 @@ public final class PaymentsSchema implements WorkloadKinds {
             "always_on",
             ProbabilitySchema.share(),
             "0",
-            "Share of the peers, from the second one on, that never sleep, whatever \"awake_hours\" says.");
+            "Share of the peers, from the second one on, that are always online, whatever \"awake_hours\" says.");
     private static final Key<Double> DOZING = Key.withDefault(
             "dozing",
             ProbabilitySchema.share(),
             "0",
-            "Share of the peers, the last ones, that sleep and wake at any time instead.");
+            "Share of the peers, the last ones, that go offline at random times instead.");
 
     private static final Key<Long> WITHIN =
             Key.withDefault("within", LENGTH, "30 s", "Time for a statement to reach all online peers.");
@@ -94,11 +94,11 @@ public final class PaymentsSchema implements WorkloadKinds {
             "held_back",
             new BooleanSchema(),
             "false",
-            "Whether somebody delays news up to that as it suits an attack. Else each takes any time up to that.");
+            "Whether an attacker chooses the delays up to that limit. Otherwise they are uniformly distributed.");
     private static final Key<Long> SPLIT_AT = Key.withDefault(
-            "split_at", QuantitySchema.durationAtLeast(0), "0 s", "When the network divides into two halves.");
+            "split_at", QuantitySchema.durationAtLeast(0), "0 s", "When the network is partitioned into two halves.");
     private static final Key<Long> SPLIT_FOR =
-            Key.withDefault("split_for", LENGTH, "0 s", "For how long it is divided; 0 s if it never is.");
+            Key.withDefault("split_for", LENGTH, "0 s", "How long the partition lasts; 0 s for none.");
     private static final Key<PaymentsSpec.News> NEWS = Key.withDefault(
             "news",
             ObjectSchema.of(
@@ -123,7 +123,7 @@ public final class PaymentsSchema implements WorkloadKinds {
             "from_strangers",
             ProbabilitySchema.share(),
             "0",
-            "Share of them that are hired from a free name of the attacker, which takes a minute's price ahead and"
+            "Share of them that are rented from a Sybil identity of the attacker, which takes a minute's price ahead and"
                     + " serves nothing.");
     private static final Key<PaymentsSpec.Purchases> PURCHASES = Key.withDefault(
             "purchases",
@@ -150,7 +150,7 @@ public final class PaymentsSchema implements WorkloadKinds {
             "without",
             new ListSchema<>("rules", ChoiceSchema.of(MoneyRule.class), 0, MoneyRule.values().length),
             "[]",
-            "Rules of money that nobody keeps, for controls: to see what an attack does without them.");
+            "Ledger rules that are turned off, for controls: to see what an attack does without them.");
 
     private static final Key<Engine> ENGINE = Key.withDefault(
             "engine",
@@ -161,8 +161,8 @@ public final class PaymentsSchema implements WorkloadKinds {
 
     private static final UnionSchema.Kind<PaymentsSpec> KIND = new UnionSchema.Kind<>(
             "payments",
-            "Money between peers without the messages of their sessions: who has signed what, when others hear of it,"
-                    + " and what their books make of it. For attacks on money that take months, or depend on a second.",
+            "Payments without session messages: who signs what, when others receive it,"
+                    + " and what their ledgers confirm. For attacks on money that take months, or depend on a second.",
             ObjectSchema.of(
                     "payments",
                     List.of(

@@ -16,7 +16,6 @@ import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +47,7 @@ public final class PaymentsWorkload implements ReplicationModel {
     private final Supplier<List<AttackSpec.Move>> plan;
 
     private List<AttackSpec.Move> moves = List.of();
-    private AttackStatements attack;
+    private MoveSender sender;
     private final PaymentFindings findings;
     private final HonestTrade trade;
     private final List<Statement> statements = new ArrayList<>();
@@ -94,7 +93,7 @@ public final class PaymentsWorkload implements ReplicationModel {
         this.society = new Society(spec, ids.size(), names, awake, streams);
         this.news = new NewsTimes(spec.news(), awake, ids.size(), streams);
         this.plan = plan;
-        this.attack = new AttackStatements(moves, 0, names, society.peers());
+        this.sender = senderOfMoves();
         this.findings = new PaymentFindings(spec, society, names);
         this.trade = new HonestTrade(spec, society);
         this.tradeLocks = new TradeLocks(society);
@@ -145,7 +144,7 @@ public final class PaymentsWorkload implements ReplicationModel {
     @Override
     public void start() {
         moves = plan.get();
-        attack = new AttackStatements(moves, spec.peers().rateMicros(), names, society.peers());
+        sender = senderOfMoves();
         for (int peer = 0; peer < society.peers().size(); peer++) {
             for (AwakeTimes.Stretch stretch : awake.of(peer)) {
                 at(stretch.since(), awakeType, peer, 1, 0);
@@ -236,8 +235,8 @@ public final class PaymentsWorkload implements ReplicationModel {
         }
     }
 
-    private Broadcast publish(MoneyLock lock, Statement statement, int sender) {
-        Broadcast sent = news.broadcast(statement, seconds(), sender);
+    private Broadcast publish(MoneyLock lock, Statement statement, int from) {
+        Broadcast sent = news.broadcast(statement, seconds(), from);
         tradeLocks.keepUntil(lock, society.ledgers().publish(lock, sent, seconds()));
         return sent;
     }
@@ -301,51 +300,12 @@ public final class PaymentsWorkload implements ReplicationModel {
     // ---- The attacker
 
     private void moves(int target, int source, long number, long b, long c, @Nullable Object body) {
-        long now = seconds();
-        AttackSpec.Move move = moves.get((int) number);
-        if (move instanceof AttackSpec.Claim claim) {
-            spread(new Statement.OfClaim(attack.claim(claim)), told(claim, -1, now));
-        } else if (move instanceof AttackSpec.Countersign signed) {
-            attack.locks(signed.lock()).forEach(lock -> show(lock, signed, true, now));
-        } else if (move instanceof AttackSpec.Lock lock) {
-            attack.locks(lock.label()).forEach(one -> {
-                society.shown(one);
-                show(one, lock, lock.countersigned(), now);
-            });
-        }
+        sender.send(moves.get((int) number), seconds());
     }
 
-    private long[] told(AttackSpec.Move move, int addressee, long now) {
-        if (move instanceof AttackSpec.Lock lock && lock.to().size() > 1 && addressee >= 0) {
-            return news.toldFirst(now, List.of(addressee)); // none of them is to hear of the others
-        }
-        return move.told().isEmpty() ? news.shown(now, addressee) : news.toldFirst(now, first(move));
-    }
-
-    private List<Integer> first(AttackSpec.Move move) {
-        return move.told().stream()
-                .map(name -> names.peer(names.of(name)))
-                .filter(peer -> peer >= 0)
-                .toList();
-    }
-
-    private static String label(AttackSpec.Move move) {
-        return move instanceof AttackSpec.Lock lock ? lock.label() : ((AttackSpec.Countersign) move).lock();
-    }
-
-    private void show(MoneyLock lock, AttackSpec.Move move, boolean countersigned, long now) {
-        if (!countersigned && attack.needsWitnesses(lock)) {
-            // Nobody passes on what is nothing.
-            long[] told = new long[society.peers().size()];
-            Arrays.fill(told, AwakeTimes.NEVER);
-            List<Integer> first =
-                    move.told().isEmpty() ? List.of(Math.floorMod(lock.id().hashCode(), told.length)) : first(move);
-            first.forEach(peer -> told[peer] = awake.up(peer, now, 1));
-            spread(new Statement.OfLock(lock, List.of()), told);
-        } else {
-            int provider = names.peer(lock.provider());
-            spread(new Statement.OfLock(lock, attack.signers(lock, label(move), now)), told(move, provider, now));
-        }
+    private MoveSender senderOfMoves() {
+        AttackStatements attack = new AttackStatements(moves, spec.peers().rateMicros(), names, society.peers());
+        return new MoveSender(attack, society, names, news, this::spread);
     }
 
     // ---- Honest purchases

@@ -13,7 +13,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public interface DelayLawKinds extends Extension<DelayLaw> {
     /** A delay law of any kind. */
-    SchemaNode<DelayLaw> UNION = new OpenUnion<>("a delay law", "law", DelayLawKinds.class);
+    SchemaNode<DelayLaw> UNION = new OpenUnion<>("a delay distribution", "law", DelayLawKinds.class);
 
     /** Reports the first pair of regions whose mean delay the law is not defined for. */
     static void check(

@@ -35,28 +35,30 @@ public final class DelayLawSchema implements DelayLawKinds {
             new UnionSchema.Kind<>(
                     "pareto",
                     "Pareto with scale = mean (shape - 1) / shape.",
-                    ObjectSchema.of("a Pareto law", List.of(SHAPE), fields -> new DelayLaw.Pareto(fields.get(SHAPE)))),
+                    ObjectSchema.of(
+                            "a Pareto distribution", List.of(SHAPE), fields -> new DelayLaw.Pareto(fields.get(SHAPE)))),
             new UnionSchema.Kind<>(
                     "simblock-pareto",
-                    "SimBlock's law: a Pareto with scale = mean - 5 ms and shape = 0.2 mean, in whole"
+                    "SimBlock's distribution: a Pareto with scale = mean - 5 ms and shape = 0.2 mean, in whole"
                             + " milliseconds. Means must be above 5 ms; the variance is infinite up to 10 ms.",
-                    ObjectSchema.of("SimBlock's Pareto law", List.of(), fields -> new DelayLaw.SimBlockPareto())),
+                    ObjectSchema.of(
+                            "SimBlock's Pareto distribution", List.of(), fields -> new DelayLaw.SimBlockPareto())),
             new UnionSchema.Kind<>(
                     "lognormal",
                     "Lognormal with the given coefficient of variation.",
                     ObjectSchema.of(
-                            "a lognormal law",
+                            "a lognormal distribution",
                             List.of(COEFFICIENT_OF_VARIATION),
                             fields -> new DelayLaw.Lognormal(fields.get(COEFFICIENT_OF_VARIATION)))),
             new UnionSchema.Kind<>(
                     "constant",
                     "Every message takes the mean.",
-                    ObjectSchema.of("a constant law", List.of(), fields -> new DelayLaw.Constant())),
+                    ObjectSchema.of("a constant distribution", List.of(), fields -> new DelayLaw.Constant())),
             new UnionSchema.Kind<>(
                     "empirical",
                     "Measured quantiles, joined by straight lines and scaled to the mean.",
                     ObjectSchema.of(
-                            "an empirical law",
+                            "an empirical distribution",
                             List.of(RELATIVE_QUANTILES),
                             fields -> new DelayLaw.Empirical(fields.get(RELATIVE_QUANTILES)))));
 

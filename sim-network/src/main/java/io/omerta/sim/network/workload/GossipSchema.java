@@ -42,7 +42,7 @@ public final class GossipSchema implements WorkloadKinds {
             "mode",
             ChoiceSchema.of(GossipMode.class),
             "infect-and-die",
-            "How a node passes rumours on: infect-and-die, once, when it first hears a rumour.");
+            "How a node passes rumours on: infect-and-die, once, when it first receives a rumour.");
     private static final Key<Targets> TARGETS = Key.withDefault(
             "targets",
             ChoiceSchema.of(Targets.class),

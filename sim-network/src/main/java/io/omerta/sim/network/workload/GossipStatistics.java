@@ -28,7 +28,7 @@ final class GossipStatistics {
                 Observation.share("gossip.coverage_theory", "solution of s = 1 - exp(-f s)", epidemicFinalSize(fanout)),
                 Observation.share(
                         "gossip.complete",
-                        "rumours that everyone heard",
+                        "rumours that reached every node",
                         rumours.started() == 0 ? Double.NaN : (double) rumours.complete() / rumours.started()),
                 timeTo("gossip.t50", "half", 0.5),
                 timeTo("gossip.t90", "90 %", 0.9),
@@ -87,10 +87,10 @@ final class GossipStatistics {
                 ArrivalPanel.of(
                         "propagation",
                         "Rumour propagation",
-                        "Fraction of nodes that have heard a rumour, by the time since it began; mean over the rumours of a"
+                        "Fraction of nodes that have received a rumour, by the time since it began; mean over the rumours of a"
                                 + " replication, then over replications, with a pointwise confidence band. Metrics of the time to a share"
                                 + " of the nodes leave out rumours that never got so far.",
-                        "nodes that heard",
+                        "nodes reached",
                         "fanout " + fanout,
                         times,
                         (long) nodes * rumours.started()),

@@ -38,7 +38,7 @@ final class SpreadOverTime {
                 new LevelPanel.Subject(
                         "coverage-over-time",
                         "Coverage over time",
-                        "Of all nodes and all rumours that had begun, how many had heard them; mean over the replications that had not ended.",
+                        "Of all nodes and all rumours that had begun, how many had received them; mean over the replications that had not ended.",
                         Chart.Axis.linear("heard", ""),
                         0,
                         1),
