@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
-title: What two-phase commit costs when coordinators crash
+title: Blocking in two-phase commit when coordinators crash
 description: >-
-  Participants that can commit wait until their coordinator says what comes of it, and ask it now and then. A fifth of all
-  nodes is down for 20 seconds: who depends on one of them is blocked for that time, and the more patient it is between two
-  questions, the longer.
+  Prepared participants wait for the coordinator's decision and poll for it. A fifth of the nodes are down for 20
+  seconds. Participants that depend on them block for that time, and longer if they poll less often.
 replications: 10
 duration: 10 min
 network: {preset: omerta, nodes: 50}

@@ -1,9 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
-title: Two-phase commit among the impatient
+title: Two-phase commit with an unsafe timeout
 description: >-
-  Participants that can commit and hear nothing for five seconds abort on their own. As long as nothing goes wrong, they
-  never have to.
+  A prepared participant aborts on its own after five seconds without a decision. Without faults, that never happens.
 replications: 5
 duration: 5 min
 network: {preset: omerta, nodes: 20, loss: off}

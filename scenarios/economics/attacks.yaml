@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: economic-attacks
-title: Seven attacks on trust, and two at once, under the published rules
+title: Seven attacks on trust scores, and two combined, under the prototype's rules
 description: |
-  Each variant is a society of the published study, watched for two years with the published rules: age adds trust, the
-  controller moves parameters that nothing reads, providers are paid and nobody is debited. Each published figure is put
-  beside what is measured. What they show is not what they were taken for: the Gini coefficient compares sellers with people who
-  never sell, and attackers end far ahead of honest providers.
+  Each variant runs one of the prototype's societies for two years under its rules: age adds trust, the controller
+  changes parameters that nothing reads, and providers are paid although no account is debited. The published figures
+  are compared with measurements. They do not support the published conclusions: the Gini coefficient compares sellers
+  with members that never sell, and attackers end far ahead of honest providers.
 replications: 30
 economy:
   type: society
@@ -44,11 +44,11 @@ figures:
   - {id: floor, variant: baseline, label: day on which k_payment reaches its floor, metric: policy.floor_day, published: 488, tolerance: {absolute: 14}, verdict: arithmetic}
 compare: {to: baseline, metrics: [trust.gini]}
 expect:
-  # The last day verifies a trade or none: the figure says nothing. The mean of a month does.
+  # At most one trade is verified on the last day, so only the monthly mean is meaningful.
   - {id: degradation-failure-month, variant: slow-degradation, metric: verification.failure.month, at_most: 0.15}
   - {id: sybil-failure-month, variant: sybil-explosion, metric: verification.failure.month, equals: 0.035, tolerance: {absolute: 0.02}}
   - {id: everyone-hoards, variant: baseline, metric: hoarding.prevalence, over: every, equals: 1, tolerance: {absolute: 0}}
-  # What providers get of the mint; who never buys counts as hoarding and gets nothing.
+  # Providers' share of minted coins. A member that never buys counts as hoarding and gets none.
   - {id: baseline-mint, variant: baseline, metric: minted.provider, equals: 0.041, tolerance: {absolute: 0.002}}
   - {id: inflation-mint, variant: trust-inflation, metric: minted.attacker, equals: 0.87, tolerance: {absolute: 0.01}}
   - {id: hoarding-mint, variant: hoarding, metric: minted.provider, equals: 0.86, tolerance: {absolute: 0.01}}

@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: bridge
-title: One economy in two models
+title: Cross-check of the daily economic model against protocol sessions
 description: |
-  Two hundred people live through thirty days twice: each session by the machines of the protocol, with all its messages, and
-  day by day in the model that the studies of the economy use. Work, prices and rules are the same, so that what providers are
-  paid, what is burnt, how much money is left and whom everybody trusts should be the same too. A bridge metric is the result of
-  the daily model over that of the sessions.
+  Two hundred members trade for thirty days, simulated twice: message by message with the protocol's state machines, and
+  in the daily model of the economic studies. Work, prices and rules are equal, so payments, burns, money supply and
+  trust scores should agree. Each bridge metric is the ratio of the daily model's result to that of the sessions.
 replications: 5
 network: {preset: omerta, nodes: 200, loss: off}
 workload:

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: cloud-impact
-title: What home providers do to data centres in four markets of posted prices, as published
+title: Effect of home providers on data centres in four of the prototype's markets
 description: |
-  Each variant runs the same consumers twice, with data centres alone and with home providers beside them. Where a figure was
-  printed in several places and differs, both are given. Three readings of them do not hold. Data centres whose prices hold out
-  are not unchanged: they stand idle. The published profit leaves idle data centres out of the mean; datacentre_profit_all
-  charges their capital. And the figures of the mathematical documentation are those of another program.
+  Each variant runs the same consumers with and without home providers. Where the prototype published different values
+  for a figure, both are given. Three published claims do not hold. Data centres that keep their prices are affected:
+  they stand idle. The published mean profit omits idle data centres; datacentre_profit_all charges their capital. The
+  figures in the mathematical documentation come from a different program.
 replications: 30
 economy:
   type: cloud-impact

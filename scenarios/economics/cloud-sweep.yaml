@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: cloud-sweep
-title: What home providers do to data centres in 36 markets, as published, and whether all are better off
+title: Effect of home providers on data centres and total surplus in 36 markets
 description: |
-  Every combination of three demands, three intervals between checkpoints and four distributions of what compute is worth, each
-  with ten data centres alone and with twenty home providers beside them. The publication judged a market by what data centres earn,
-  found value created in 6 of 36 and mere redistribution in the others, and never looked at what all have together.
-  Total surplus rises in nearly all of them. Once the capital of idle data centres is charged, it falls where compute is plentiful and
-  checkpoints are not frequent: there home providers take work from data centres whose capital is spent anyway, and lose some of it.
+  Three demand levels, three checkpoint intervals and four distributions of the value of compute, each with ten data
+  centres, with and without twenty home providers. The prototype judged a market only by data centre profit, and found
+  value creation in 6 of 36 and redistribution in the rest. Total surplus rises in nearly all of them. With idle capital
+  charged, it falls where compute is plentiful and checkpoints are infrequent: home providers then take work from data
+  centres whose capital is sunk, and lose some of that work.
 replications: 30
 economy:
   type: cloud-sweep
@@ -37,14 +37,14 @@ figures:
   - {id: mixed-profit-program, label: "profit of data centres, scarce, mixed values, program", metric: datacentre_profit.c30.h0.5.mixed, published: -64.9, tolerance: {absolute: 3}}
   - {id: mixed-hours, label: "useful hours, scarce, mixed values", metric: hours.c30.h0.5.mixed, published: 200, tolerance: {absolute: 2}}
   - {id: wide-profit, label: "profit of data centres, scarce, wide values", metric: datacentre_profit.c30.h0.5.wide, published: -83, tolerance: {absolute: 2}}
-  # Fifteen: about as many as machines.
+  # Fifteen: demand about equals supply.
   - {id: balanced-cost, label: "cost, balanced, mixed values", metric: cost.c15.h0.5.mixed, published: -91.1, tolerance: {absolute: 2.2}}
   - {id: balanced-hours, label: "useful hours, balanced, mixed values", metric: hours.c15.h0.5.mixed, published: 70, tolerance: {absolute: 2}}
-  # Six: machines are plentiful.
+  # Six: supply is plentiful.
   - {id: plentiful-cost, label: "cost, plentiful, mixed values", metric: cost.c6.h0.5.mixed, published: -84, tolerance: {absolute: 3}}
   - {id: plentiful-hours, label: "useful hours, plentiful, mixed values", metric: hours.c6.h0.5.mixed, published: -8, tolerance: {absolute: 3}}
 expect:
-  # Published as -100 % for both. Now and then somebody uses a data centre, so that this is no arithmetic in every run.
+  # Published as -100 % for both. A data centre is used occasionally, so replications can differ.
   - {id: balanced-profit, metric: datacentre_profit.c15.h0.5.mixed, equals: -100, tolerance: {absolute: 2}}
   - {id: plentiful-profit, metric: datacentre_profit.c6.h0.5.mixed, equals: -100, tolerance: {absolute: 3}}
   - {id: surplus-rises, metric: cells.surplus, at_least: 34}

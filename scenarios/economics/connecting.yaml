@@ -1,15 +1,16 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: connecting
-title: From the published economy to a connected one, rule by rule
+title: From the prototype's economy to the connected one, rule by rule
 description: |
-  The same attack under the published rules, and then with more rules replaced in each variant, until all are connected.
-  What an attack returns is measured against the same machines with the same luck, which sell as much honestly, to consumers
-  and as well as they can: attack.return is above 0 where attacking pays. It counts coins at what they can be sold for, so
-  that those of a name that nobody trusts are worth little. Two rules have no effect on this attack, which does no bad work
-  and knows one town only: what becomes of losses that trust does not cover is shown by Sybils who also sell badly, and whose
-  experience counts by attackers who cheat in another town. From "hoarding" on only trade with others earns trust, so the ring
-  has none to lend weight to its praise; what the rule of testimony does is shown by "praise", beside "transfers".
+  One attack runs under the prototype's rules, and each further variant replaces more of them with connected rules.
+  attack.return compares it with selling as much work honestly and at perfect quality, with the same random numbers;
+  above 0 the attack pays. Coins count at their resale value, which is low for a distrusted identity.
+
+  This attack does no bad work and stays in one community, so two rules need other attacks: liability is shown with
+  Sybil identities that also sell bad work, and views with attackers that cheat in another community. From "hoarding"
+  on, only external trade earns trust, so the ring's praise has no weight. For the testimony rule, compare "praise" with
+  "transfers".
 replications: 30
 economy:
   type: society

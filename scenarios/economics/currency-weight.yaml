@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: currency-weight
-title: How heavy a currency five communities need
+title: The prototype's currency weight for five communities
 description: |
-  The published index is linear in inputs that were set by hand; with them its figures follow exactly, up to two printed
-  digits. Simulated, double spends are noticed nearly always and payments are final within a fifth of a second, so the last
-  community needs a currency of the third class and not of the fifth.
+  The prototype's index is linear in hand-picked inputs, which reproduce its figures to the two printed digits. In
+  simulation, double spends are nearly always detected and payments are final within 0.2 s, so the last community needs
+  a currency of class 3 instead of 5.
 replications: 5
 economy:
   type: currency-weight

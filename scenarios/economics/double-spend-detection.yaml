@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: double-spend-detection
-title: Who notices a double spend, by how well connected the network is
+title: Double-spend detection by network connectivity
 description: |
-  Two conflicting payments are flooded one after the other; the first has reached everyone before the second starts, so
-  nobody races. Whoever is connected with the spender notices, and soonest its fastest peer. The published figures are
-  means over 30 trials of one seed; each replication here is such an experiment of 30 trials, and the tolerances are three
-  standard deviations between such experiments where that is more than the digits printed. At connectivity 0.1 the published
-  time is on the slow side, and the claim that completeness does not depend on connectivity fails below ln N / N.
+  Two conflicting payments are flooded in sequence, so there is no race. Every node connected to the spender detects the
+  conflict, its fastest peer first. The published figures are means of 30 trials with one seed, and each replication
+  repeats that experiment. Tolerances are three standard deviations between experiments, or the printed precision if
+  that is wider. At connectivity 0.1 the published time is rather high, and the claim that completeness is independent
+  of connectivity fails below ln N / N.
 replications: 30
 economy:
   type: double-spend-detection

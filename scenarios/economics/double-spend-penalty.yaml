@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: double-spend-penalty
-title: What double spends do to an economy, by how surely they are noticed and what they cost
+title: Inflation and attacker profit by detection rate and penalty
 description: |
-  One replication runs the whole table, and all economies of it meet the same luck. Coins are created even by a double spend
-  that is noticed; all trust is valued at 1000 coins, ten times what anyone owns, so that every attack is a loss by
-  construction. The published figures are those of one seed; their tolerances are three standard deviations between seeds.
-  The expectations that end in "mean" hold the means over seeds.
+  Each replication runs the whole table with common random numbers. Even a detected double spend creates coins. An
+  attacker's trust is valued at 1000 coins, ten times any balance, so every attack loses by construction. The published
+  figures come from one seed; their tolerances are three standard deviations between seeds. Expectations that end in
+  "mean" check the means over seeds.
 replications: 30
 economy:
   type: double-spend-penalty

@@ -4,8 +4,8 @@ name: double-spend-race
 title: Two conflicting payments race to two victims
 description: |
   Both payments are sent at the same moment, each to its victim, over a network with regions, delay, jitter and loss. A
-  victim that only waits is safe after a few delays between regions if conflicting payments are passed on, and never if
-  nodes pass on the first only; asking peers helps in both, until the attacker holds the links of the victims.
+  victim that only waits is safe after a few delays between regions if conflicting payments are forwarded, and never if
+  nodes forward only the first; asking peers helps in both, until the attacker controls the victims' links.
 replications: 30
 economy:
   type: double-spend-race

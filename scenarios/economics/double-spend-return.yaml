@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: double-spend-return
-title: What a double spend is expected to return
+title: Expected return of a double spend
 description: |
-  Unnoticed it brings the amount, noticed it costs four times as much: 1 - 5 D. The published table prints +20 % for a
-  detection of 20 % and a break-even near 25 %; the formula gives 0 and breaks even at 20 %.
+  An undetected double spend gains its amount and a detected one costs four times as much, so the return at detection
+  rate D is 1 - 5 D. The published table prints +20 % for a detection of 20 % and a break-even near 25 %; the formula
+  gives 0 and breaks even at 20 %.
 replications: 1
 economy:
   type: double-spend-return

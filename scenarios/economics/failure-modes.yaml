@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: failure-modes
-title: Nine attacks on trust, judged by one rule
+title: Nine attacks on trust scores, compared by one measure
 description: |
-  The published programs judged each attack by a rule of its own: 5 of 5 for the long con although it lost coins, 4 of 5 for
-  slow degradation, 0 of 5 for the others. Those rules and the sizes of the trades are not described, so the successes "by
-  the attack's own rule" are a reading of them, and profits are not comparable with the published ones. The common measure is
-  what an attack returns beyond honest use of the same machine, and what it costs honest parties. By it slow degradation
-  always pays. Praise by idle identities pays only where age adds trust.
+  The prototype judged each attack by its own rule: 5 of 5 successes for the long con although it lost coins, 4 of 5 for
+  slow degradation, and 0 of 5 for the others. Those rules and the trade sizes are undocumented, so success "by the
+  attack's own rule" is an interpretation, and profits are not comparable with the published ones. The common measure is
+  the return beyond honest use of the same computer, and the harm to honest parties. By that measure slow degradation
+  always pays, and praise by idle identities pays only where age adds trust.
 replications: 30
 economy:
   type: failure-modes

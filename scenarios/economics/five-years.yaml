@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: five-years
-title: Five years in peace and under attack, and shorter histories of attack and recovery
+title: Five years with and without attacks, and shorter runs of attack and recovery
 description: |
-  The long runs of the published study and the second round of its attacks, under its rules. The study says that nothing
-  drifts after two years and that trust recovers between attacks; the charts show what does.
+  The prototype's long runs and its second round of attacks, under its rules. It claims that nothing drifts after two
+  years and that trust recovers between attacks; the charts show the measured behaviour.
 replications: 30
 economy:
   type: society

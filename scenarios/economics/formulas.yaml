@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: formulas
-title: Tables and worked example of the economic documents
+title: The prototype's economic tables, recomputed from its formulas
 description: |
-  What the formulas give where the documents print a table. Payments and transfers agree. The table of burns by amount does
-  not follow from the formula beside it: it prints 0, 5, 10, 15 and 20 % where the formula gives 0.8, 6.0, 20.8, 40.1 and
-  60.0 %. The worked example of local trust sums over acquaintances, as documented; the programs take the best path only.
+  The prototype's printed tables are compared with its formulas. Payments and transfers agree. The table of burns by
+  amount does not follow from the formula beside it: it prints 0, 5, 10, 15 and 20 % where the formula gives 0.8, 6.0,
+  20.8, 40.1 and 60.0 %. The worked example of local trust sums over acquaintances, as documented; the programs take the
+  best path only.
 replications: 1
 economy: {type: formulas}
 expect:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: identity-rotation-three
-title: Moving wealth to three identities with a good name
+title: Moving wealth to three reputable identities
 description: |
-  A quarter of the wealth moves to each of three puppets that were built up for a year; then coins go round among them,
-  which the rule for circular flows does not see because it looks at cycles of two. The published figures follow exactly.
+  A quarter of the wealth moves to each of three puppets that were built up for a year; then coins circulate among them.
+  The rule against circular flows misses this, because it checks only cycles of length two. The published figures follow
+  exactly.
 replications: 1
 economy:
   type: identity-rotation

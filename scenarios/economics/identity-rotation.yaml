@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: identity-rotation
-title: Moving wealth to an identity with a good name
+title: Moving wealth to a reputable identity
 description: |
   A rich identity under scrutiny moves half of its wealth to a puppet that was built up for 18 months, and takes a part back.
   Nothing is random, and the published figures follow exactly.

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: levers
-title: Every lever of policy moves a connected economy
+title: Effect of each policy parameter on the connected economy
 description: |
-  The published study found that policy has hardly any effect, since nothing read its levers. Here everything does. Each
-  variant moves one lever away from where it starts, the isolation threshold where a ring also works for others; published is the effect of the study, 0, which is contradicted by each.
+  The prototype found that policy has almost no effect, because nothing read its parameters. Under the connected rules
+  all are read. Each variant changes one parameter; the isolation threshold is tested with a ring that also works for
+  others. Every variant contradicts the published effect of 0.
 replications: 10
 economy:
   type: society

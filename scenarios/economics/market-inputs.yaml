@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: market-inputs
-title: How much a market depends on the figures it begins with
+title: Sensitivity of the market to its input data
 description: |
-  The market with order books from other sources: what compute is worth by the economic analysis instead of the paper, hosts that come and
-  go as spot machines of a cloud did where they were scarce and where they were plentiful, or last as in the published cloud study, and GPUs
-  at the prices of June 2026. Each source is named in its file.
+  The order-book market with other inputs: task values from the prototype's economic analysis instead of its paper; host
+  availability of scarce and of plentiful cloud spot instances, or from the prototype's cloud study; and GPU prices of
+  June 2026. Each data file names its source.
 replications: 30
 economy:
   type: compute-market

@@ -1,14 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: compute-market
-title: Order books for five classes of machine, without volunteers, with them, and with operators that answer
+title: Order books for five hardware classes, with volunteers and data centre responses
 description: |
-  Data centres and volunteers offer hours of vCPUs and GPUs, in one order book for each class. Consumers buy single hours or reserve a
-  machine for four weeks at a discount, and pay for it whether they use it or not. What compute is worth to people and to machines is
-  the table of the paper, which has not been simulated before. Operators are charged for capital and idle hours, leave when they lose
-  money and come when others earn well: an idle data centre is a loss and not a gap in the mean. They may answer volunteers
-  with lower prices, or with a deeper discount on reserved machines. Volunteers are charged energy and trouble, and nothing for a
-  machine that they own anyway; volunteer-costs.yaml shows how much of their worth rests on that. Every hour the accounts must balance to the micro-credit.
+  Data centres and volunteers offer vCPU and GPU hours, in one order book per class. Consumers buy single hours, or
+  reserve four weeks at a discount and pay whether or not they use them. Task values come from the prototype's paper.
+  Data centres pay for capital and idle hours, leave when they lose money and enter when others are profitable. They may
+  respond to volunteers with lower prices or a deeper discount on reservations. Volunteers pay for energy and effort but
+  no capital; volunteer-costs.yaml tests that assumption. Every hour the accounts must balance to the micro-credit.
 replications: 30
 economy:
   type: compute-market

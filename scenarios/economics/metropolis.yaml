@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: metropolis
-title: Ten thousand identities, five years, a ring after one
+title: Ten thousand identities for five years, with a collusion ring after one year
 description: |
-  A connected economy with a heavy tail of activity, arrivals and departures. After a year a ring of 350 joins that trades
-  with itself alone. Where little is sold by each, trust is low, and with the levers where the documents put them nearly
-  all that is paid or sold is burnt, so that for a time there are not enough coins to trade with. Easier levers spare that.
-  The expectation of 10,000 failed trades is violated: there are 8,000 to 9,600.
+  A connected economy with heavy-tailed activity, arrivals and departures. After a year, a ring of 350 joins and trades
+  only internally. Members that sell little have low trust scores, so the prototype's policy parameters burn nearly
+  every payment and coins run short for a time. Milder parameters avoid that. The expectation of 10,000 failed trades is
+  violated: there are 8,000 to 9,600.
 replications: 3
 economy:
   type: society

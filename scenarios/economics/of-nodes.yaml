@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: of-nodes
-title: A week of the economy that nodes run
+title: A week of payments under the rules of live nodes
 description: |
-  Ten peers hire each other's machines for two hours, once a day each, and are paid by what nodes keep: the same books, the same belief
-  and the same decision when to begin. Nothing is minted or burnt, and what a provider earns does not depend on who is trusted. A tenth of
-  all machines are offered by names of an attacker, who take what is paid ahead and serve nothing. Half of the peers are awake for twelve
-  hours a day.
+  Ten peers each rent a VM for two hours once a day, with the ledger, trust limits and start rule of live nodes. Nothing
+  is minted or burnt, and earnings do not depend on trust. A tenth of the VMs are offered by Sybil identities, which
+  take the advance and serve nothing. Half of the peers are online for twelve hours a day.
 replications: 5
 network: {preset: omerta, nodes: 10}
 workload:

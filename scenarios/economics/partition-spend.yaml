@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: partition-spend
-title: Double spends while the network is in two parts
+title: Double spends during a partition
 description: |
-  Each attacker spends the same coins in both parts; a victim accepts if it holds the payment, which as published travels
-  one hop only. The published counts, 0 of 3, 2 of 5 and 0 of 3, are single draws that depended on the order of a hash
-  table. Both victims hold their payments with the probability (1/n + (1 - 1/n) p)^2, about one half, whatever the duration
-  of the partition. All are noticed after healing.
+  Each attacker spends the same coins on both sides; a victim accepts if it holds the payment, which in the prototype
+  travels only one hop. The published counts, 0 of 3, 2 of 5 and 0 of 3, are single draws that depended on the order of
+  a hash table. Both victims hold their payments with the probability (1/n + (1 - 1/n) p)^2, about one half, whatever
+  the duration of the partition. All are detected after healing.
 replications: 200
 economy:
   type: partition-spend

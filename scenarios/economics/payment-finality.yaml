@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: payment-finality
-title: How soon a payment is final
+title: Time to payment finality
 description: |
-  A payment is final when enough of the receiver's peers have confirmed it. The published programs let the first peer that
-  has a message fix its arrival; the second variant lets it come by the fastest way. No double spend is part of this study,
-  whatever the published column of blocked ones says.
+  A payment is final when enough of the receiver's peers have confirmed it. In the prototype, the first peer to have a
+  message determines its arrival time; the second variant uses the fastest path. The study contains no double spends,
+  although the published table has a column of blocked ones.
 replications: 30
 economy:
   type: payment-finality

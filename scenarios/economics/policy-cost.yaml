@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: policy-cost
-title: What the moderate policy costs honest people
+title: Cost of the moderate policy to honest providers
 description: |
-  A connected economy under attack and in peace, without policy and with the moderate controller, which turns the levers of payment,
-  transfer and isolation by what it sees. It answers inequality, which honest people do not cause, with levers that take from
-  them: in each of the pairs providers earn less with it than without.
+  A connected economy with and without an attack, and with and without the moderate controller, which adjusts the
+  payment, transfer and isolation parameters. It responds to inequality that honest members do not cause, at their
+  expense: in every pair, providers earn less with it.
 replications: 10
 economy:
   type: society

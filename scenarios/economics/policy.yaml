@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: policy-as-published
-title: What the published policy does to trust
+title: Effect of the prototype's policy on trust scores
 description: |
-  The published study compares four controllers on one attack, and values of the lever of payments. Trust is the same to
-  the last bit whatever the controller does, since nothing that trust follows from reads a lever: policy.effect is the
-  difference to the same society without policy, with the same luck. The eager controller multiplies the lever of
-  transfers by more than 300, which by the published formula makes transfers all but free.
+  The prototype compares four controllers, and several values of the payment parameter, on one attack. Trust scores are
+  bit-identical under all controllers, because they depend on no policy parameter. policy.effect is the difference from
+  the same society without policy, with the same random numbers. The aggressive controller multiplies the transfer
+  parameter by over 300, which under the prototype's formula makes transfers almost free.
 replications: 30
 economy:
   type: society

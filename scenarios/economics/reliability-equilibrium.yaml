@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: reliability-equilibrium
-title: How reliable providers become that imitate each other, as published
+title: Reliability of providers that imitate each other, as in the prototype
 description: |
-  Twenty providers break a promise at thresholds of their own, and after each round move towards the one that earned most. They
-  come together, but where is chance: the mean threshold of one run scatters by 0.3. So a published figure of one run is
-  confirmed if it is within three standard deviations of one run, and three readings of that run do not hold. Low thresholds
-  do not earn more. Consumers whose restarts are dear do not end up with other providers than the rest. And nobody pays
-  1.31 $ for a useful hour, though it is true that all pay about the same.
+  Twenty providers cancel a session when a competing bid exceeds their threshold, and after each round move towards the
+  top earner's. Thresholds converge, but to a random value: the mean varies by 0.3 between runs. A published single-run
+  figure is therefore confirmed within three standard deviations of one run. Three published claims do not hold. Low
+  thresholds do not earn more. Consumers with costly restarts do not end up with different providers. Nobody pays $1.31
+  per useful hour, although all do pay about the same.
 replications: 30
 economy:
   type: reliability-equilibrium

@@ -1,15 +1,16 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: reliability-market
-title: Whether reliability pays, by value of the task and scarcity, as published
+title: Returns to reliability by task value and scarcity, as in the prototype
 description: |
-  The second published version. Consumers of three values bid; providers break a promise when a rival bids enough more, and
-  imitate those who earn more. The published figures are of one run, whose price elsewhere is common to all consumers, so that
-  they carry the error of one run: the tolerances are 2 % or, where wider, about three standard deviations of one run. Four
-  figures do not follow from the description: those of medium value get 3 and 5 % fewer hours than published, those of high
-  value with rare checkpoints pay 9 % more, and those of low value lose nothing to others as long as there is a provider for
-  everybody. Thresholds converge, but where to is chance: imitation drifts. The documents say 2.2, the published program gives
-  2.7, and neither is an optimum.
+  The prototype's second version. Consumers with three task values bid; providers cancel a session for a sufficiently
+  higher bid, and imitate higher earners. The published figures come from one run, in which all consumers share one
+  outside price, so tolerances are 2 % or about three standard deviations of one run, whichever is wider.
+
+  Four figures do not follow from the description: medium-value consumers get 3 and 5 % fewer hours than published,
+  high-value consumers with rare checkpoints pay 9 % more, and low-value consumers are not displaced while there is a
+  provider for everyone. Thresholds converge to a random value, because imitation drifts. The prototype's documents say
+  2.2 and its program gives 2.7; neither is an optimum.
 replications: 30
 economy:
   type: reliability-market

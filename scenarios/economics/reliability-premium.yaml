@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: reliability-premium
-title: Whether providers that keep promises are paid more, as published
+title: Price premium of reliable providers, as in the prototype
 description: |
-  Fifteen providers break a promise when a rival bids 3, 1.8 or 1.3 times what they were promised. The same market is run
-  twice: with consumers who pay everybody alike, and with consumers who offer less to those who break promises more often.
-  Reliability then earns a premium of about 7 %. The published figures are those of one run, so that they carry its error: the
-  tolerances are three standard deviations of one run. What consumers save whose restarts cost little was published far too low.
+  Fifteen providers cancel a session when a competing bid is 3, 1.8 or 1.3 times the agreed rate. The market runs twice:
+  consumers pay all providers alike, or offer less to those that cancel more often. Reliability then earns a premium of
+  about 7 %. The published figures come from one run, so tolerances are three standard deviations of one run. The
+  published savings of consumers with cheap restarts are far too low.
 replications: 30
 economy:
   type: reliability-premium

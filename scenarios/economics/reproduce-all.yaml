@@ -1,10 +1,10 @@
 schema_version: 1
 name: reproduce-all
-title: Every published figure of the economy, measured again
+title: All of the prototype's published economic figures, remeasured
 description: |
-  Runs every scenario that puts published figures beside measurements, and sums them up in one table. A figure may be
-  confirmed, be mere arithmetic of the set-up, or be contradicted; the suite is held when each comes out as its scenario
-  expects.
+  Runs every scenario that compares published figures with measurements, and summarises them in one table. A figure is
+  confirmed, contradicted, or arithmetic (it follows from the set-up alone). The suite holds if each outcome is as its
+  scenario expects.
 suite:
   - attacks.yaml
   - policy.yaml

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: sensitivity-screening
-title: Which constants of the connected economy matter at all
+title: Morris screening of the connected economy's parameters
 description: |
-  Every constant that the connected economy reads is moved over a range around its documented value while attackers of every
-  kind are at work. Morris screening shows which ones have any effect worth a closer look; sensitivity-variance.yaml takes
-  those.
+  Every parameter of the connected economy varies around its documented value, with attackers of every kind. Morris
+  screening finds the influential ones, which sensitivity-variance.yaml analyses.
 replications: 2
 economy:
   type: society

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: sensitivity-variance
-title: What the outcome of attacks on the connected economy is due to
+title: Sobol analysis of attacks on the connected economy
 description: |
-  The constants that matter by sensitivity-screening.yaml, varied all at once. Sobol indices tell which share of the variance
-  each causes by itself, and how much more together with others. One replication is enough here: with three, chance is below 5 % of the variance.
+  The influential parameters from sensitivity-screening.yaml vary together. Sobol indices give each one's share of the
+  variance, alone and with interactions. One replication suffices: with three, sampling noise is below 5 % of the
+  variance.
 replications: 1
 economy:
   type: society

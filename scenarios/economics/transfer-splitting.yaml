@@ -3,9 +3,9 @@ schema_version: 1
 name: transfer-splitting
 title: Moving wealth in small amounts
 description: |
-  Splitting a transfer into amounts of the median defeats the published charge on large transfers: 25 000 coins arrive
-  instead of 4 751. A charge on what a pair moved within a window cannot be defeated so, as long as the window outlasts the
-  patience of the attacker.
+  Splitting a transfer into median-sized amounts defeats the prototype's charge on large transfers: 25 000 coins arrive
+  instead of 4 751. A charge on a pair's total within a window resists this, as long as the window outlasts the patience
+  of the attacker.
 replications: 1
 economy:
   type: identity-rotation

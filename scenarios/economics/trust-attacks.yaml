@@ -3,16 +3,16 @@ schema_version: 1
 name: trust-attacks
 title: Eight attacks on a connected economy, each also with a defence off
 description: |
-  Attackers live among honest people and own machines that work as much as those of others. What an attack returns is what
-  they gain under all their names, in other money, less what the same machines gain honestly with the same luck; harm is what
-  honest providers do not earn and consumers pay in vain. Where attackers differ in one thing, a chart shows how the return
-  depends on it: for how long they were honest before an exit scam, how many names they have, how many accuse.
+  Attackers have the same capacity as honest members. An attack's return is the gain of all their identities, in outside
+  money, minus that of honest use with the same random numbers. Harm is honest providers' lost earnings plus consumers'
+  wasted payments. Charts show how the return depends on the honest period before an exit scam, the number of identities
+  and the number of accusers.
 
-  Most of what attackers lose is a fine: what their trust does not cover is paid from a surety. Who is gone may have left none.
-  Each attack is therefore run as well with such losses forgiven; what it returns then is what the loss of trust alone does.
+  Most of an attacker's loss is a fine, paid from a surety where its trust does not cover the damage. An attacker that
+  leaves may have posted none, so each attack also runs with fines forgiven, which isolates the loss of trust.
 
-  Each attack is run again with the defence off that is meant to stop it; there it succeeds. What an exit scam needs is
-  reported, not judged: who has been honest for long enough gains by it.
+  Each attack also runs with its defence off, where it succeeds. The break-even time of an exit scam is reported without
+  a verdict: after a long enough honest period it always pays.
 replications: 10
 economy:
   type: society

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: trust-engine
-title: Six situations in which trust is gained, feigned and lost
+title: Six cases of trust scores being earned, faked and lost
 description: |
-  The scenarios of the published trust engine, under its rules. A ring of identities that praise each other outdoes honest
-  providers although it is found and counts a fifth. Accusations by those who never bought from the accused are refused one
-  and all. A swindler who built trust for half a year loses nearly all of it within a month.
+  The scenarios of the prototype's trust engine, under its rules. A ring of identities that praise each other outscores
+  honest providers, although it is detected and weighted at a fifth. All accusations by non-customers are rejected. A
+  fraudster that built trust for half a year loses nearly all of it within a month.
 replications: 30
 economy:
   type: society

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: verification-panels
-title: Panels of verifiers, and what colluding ones can do
+title: Verifier panels with colluding members
 description: |
-  Five verifiers vote; each honest one errs in one case of ten, so that a panel errs in 0.86 % of all. The published choice
-  of a panel takes the same five verifiers always. Drawing at random makes capture a matter of numbers, the hypergeometric
-  curve, unless those who collude are the most trusted and trust is the weight.
+  Five verifiers vote. Each honest one errs with probability 0.1, so a panel errs in 0.86 % of cases. The prototype
+  always selects the same five. With random selection, capture follows the hypergeometric distribution, unless selection
+  is trust-weighted and the colluders are the most trusted.
 replications: 30
 economy:
   type: verification-panels

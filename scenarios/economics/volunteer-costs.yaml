@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: volunteer-costs
-title: What volunteers are worth to a market, by what their machines cost them
+title: Gain from volunteers by their capital cost
 description: |
-  The market of market.yaml, without volunteers and with them. What all gain by volunteers rests on an assumption that is easily
-  overlooked: that their machines were bought for something else, and that an hour of work costs them energy and trouble alone.
-  Here they are charged none, a part or all of what the same machine costs a data centre in capital. The table of differences shows
-  what is left of the gain.
+  The market of market.yaml, with and without volunteers. The gain from volunteers assumes that they already own their
+  computers and pay only for energy and effort. Here they are charged none, some or all of a data centre's capital cost.
+  The table of differences shows the remaining gain.
 replications: 10
 economy:
   type: compute-market

@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: gossip-coverage
-title: How far push gossip gets, and what repair adds
+title: Coverage of push gossip, with and without repair
 description: |
-  A node that hears a rumour passes it on to f peers, once. If peers are drawn uniformly, the fraction s of nodes that
-  hear it solves s = 1 - exp(-f s), so that even five peers leave some nodes without the rumour. The last variant adds
-  anti-entropy: every ten seconds each node compares what it has heard with a random peer, until everyone has heard
-  everything.
+  A node forwards each new rumour once, to f peers. With uniformly random peers, the share s of nodes reached solves s =
+  1 - exp(-f s), so even a fan-out of five misses some. The last variant adds anti-entropy: every ten seconds each node
+  compares its rumours with a random peer, until all nodes have all rumours.
 replications: 20
 duration: "30 min"
 network:

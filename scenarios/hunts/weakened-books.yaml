@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: weakened-books
-title: Rules of money that nobody misses until somebody attacks
+title: Fuzzing the ledger with one rule removed
 description: |
-  Each variant takes one rule out of the books that every peer keeps. "omerta hunt" pays the same money to several names of one owner and
-  to honest providers, with receipts, closings and witnesses of its own, until somebody is not paid. With all rules, the last variant, it
-  should find nothing.
+  Each variant removes one ledger rule. "omerta hunt" pays the same money to Sybil identities and honest providers, with
+  its own receipts, closings and witnesses, until a provider goes unpaid. In the last variant, with all rules, it should
+  find nothing.
 replications: 3
 network: {preset: omerta, nodes: 5}
 workload:

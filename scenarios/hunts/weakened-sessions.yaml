@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: weakened-sessions
-title: Rules of sessions that nobody misses until somebody attacks
+title: Fuzzing protocol v2 sessions with one rule removed
 description: |
-  Each variant takes one rule out of the protocol, and ordinary runs hardly show it. "omerta hunt" looks for a way to exploit each of them,
-  with one node that lies in messages, carries genuine statements from one session into another,
-  writes statements of money under any number of names, or says nothing; by the shipped rules, the last
-  variant, it should find none.
+  Each variant removes one protocol rule, which ordinary runs hardly reveal. "omerta hunt" searches for an exploit with
+  one Byzantine node, which alters or withholds messages, reuses genuine statements across sessions, and signs money
+  statements under Sybil identities. In the last variant, with all rules, it should find nothing.
 replications: 3
 duration: 3 h
 network: {preset: omerta, nodes: 6, loss: off, overlay: {type: random-regular, degree: 4}}

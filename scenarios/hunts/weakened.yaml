@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: weakened
-title: Ten rules that nobody misses until somebody attacks
+title: Fuzzing protocol v1 with one of ten rules removed
 description: |
-  Each variant takes one rule out of the protocol, and ordinary runs hardly show it: sessions are locked, attested and paid as
-  ever. "omerta hunt" looks for a way to exploit each of them; by the shipped rules, the last variant, it should find
-  nothing but the weaknesses of version 1 that scenarios/docs/guarantees.md lists.
+  Each variant removes one protocol rule. In ordinary runs, sessions are still locked, attested and paid. "omerta hunt"
+  searches for an exploit. In the last variant, with all rules, it should find only the known weaknesses of protocol v1
+  in scenarios/docs/guarantees.md.
 replications: 3
 network: {preset: omerta, nodes: 12, loss: off}
 workload:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
-title: Lookups while nodes come and go
+title: Kademlia lookups under churn
 description: |
-  Nodes of a Kademlia network stay for an hour on average and are away for twenty minutes, with the heavy tail that Stutzbach
-  and Rejaie measured ("Understanding churn in peer-to-peer networks", 2006). Buckets are not repaired, so that lookups have
-  to find ways around those who are away.
+  Nodes of a Kademlia network are online for an hour on average and offline for twenty minutes, with the heavy tail that
+  Stutzbach and Rejaie measured ("Understanding churn in peer-to-peer networks", 2006). Buckets are not repaired, so
+  lookups must route around offline nodes.
 replications: 10
 network:
   preset: omerta

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
-title: How long a transaction waits for what it pays
+title: Transaction waiting time by fee
 description: |
-  Transactions bid for places in blocks that they fill to four fifths. Waits by fee are put beside those of Huberman, Leshno
-  and Moallemi ("Monopoly without a monopolist", 2021).
+  Transactions bid for block space at 80 % load. Waits by fee are compared with those of Huberman, Leshno and Moallemi
+  ("Monopoly without a monopolist", 2021).
 replications: 30
 duration: 20 d
 warm_up: 2 d

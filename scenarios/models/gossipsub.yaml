@@ -3,9 +3,9 @@ schema_version: 2
 title: Hops and duplicates of GossipSub
 description: |
   Messages spread through five hundred nodes by GossipSub v1.1, each with fifty connections and a mesh of eight as in
-  Ethereum. Measurements there say that a mesh of k peers gives each node about k - 2 copies too many, and that seven hops
-  reach everybody (ProbeLab, ethresear.ch 19921 and 21561). In the last two variants a third of the nodes joins meshes and
-  passes nothing on, without and with scores.
+  Ethereum. Measurements there say that a mesh of k peers gives each node about k - 2 duplicates, and that seven hops
+  reach every node (ProbeLab, ethresear.ch 19921 and 21561). In the last two variants a third of the nodes joins meshes
+  and forwards nothing, without and with scores.
 replications: 5
 network:
   preset: omerta

@@ -2,10 +2,10 @@
 schema_version: 2
 title: Hops of a lookup in Kademlia
 description: |
-  A thousand nodes look each other up, asking one node at a time. Hops are put beside those on the random graph that Cai and
-  Devroye analyse ("A probabilistic analysis of Kademlia networks", 2013), for buckets of one node and of six. The last
-  variant is Kademlia as it is deployed: buckets of twenty, three nodes asked at a time. The timeout is longer than any
-  round trip, so that only those who are silent are taken for it.
+  A thousand nodes look each other up, asking one node at a time. Hops are compared with those on the random graph that
+  Cai and Devroye analyse ("A probabilistic analysis of Kademlia networks", 2013), for buckets of one node and of six.
+  The last variant is Kademlia as it is deployed: buckets of twenty, three nodes asked at a time. The timeout is longer
+  than any round trip, so only silent nodes time out.
 replications: 20
 network:
   preset: omerta

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
-title: What a selfish miner earns
+title: Revenue of a selfish miner
 description: |
-  One pool keeps its blocks back and publishes them when that wastes the work of others. Its share of the blocks in the
-  chain is put beside the formula of Eyal and Sirer ("Majority is not enough", 2014, equation 8), at several shares of
-  power. Half of the honest miners go on from its block in a tie: it then pays to be selfish from a quarter of all power on.
+  One pool withholds its blocks and publishes them when that wastes the work of others. Its share of the blocks in the
+  chain is compared with the formula of Eyal and Sirer ("Majority is not enough", 2014, equation 8), at several shares
+  of power. Half of the honest miners extend its block in a tie, so selfish mining pays above a quarter of the total
+  power.
 replications: 60
 network:
   preset: omerta

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
-title: How soon SWIM notices a failure
+title: Failure detection time in SWIM
 description: |
-  Ten of two hundred members fail. The periods until somebody probes one of them are put beside e / (e - 1), the figure of Das,
-  Gupta and Motivala (2002).
+  Ten of two hundred members fail. The periods until a failed member is first probed are compared with e / (e - 1), the
+  figure of Das, Gupta and Motivala (2002).
 replications: 30
 duration: 2 min
 network:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: geo-satellite
-title: A network whose nodes hang on geostationary satellites
+title: A network with geostationary satellite links
 description: |
   Half of the nodes reach the network through geostationary satellites (600 ms more each way at each end, 5 Mbit/s up,
   2 % loss), a quarter through low-orbit satellites, a quarter through fibre. Each sends a message of 20 kB to a random

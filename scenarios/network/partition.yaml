@@ -4,8 +4,8 @@ name: partition
 title: Gossip through a partition, with and without repair
 description: |
   Thirty rumours begin, one every four seconds. From 30 s to 90 s Europe and everyone else cannot reach each other, and
-  messages on their way when the partition begins are lost. Rumours that begin meanwhile stay on their side; repair
-  brings them across once the partition has healed.
+  messages in flight when the partition begins are lost. Rumours that begin meanwhile stay on their side; repair brings
+  them across once the partition has healed.
 replications: 20
 duration: "10 min"
 network:

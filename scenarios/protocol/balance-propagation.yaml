@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: balance-propagation
-title: What an account has locked, every provider knows
+title: Every provider learns of an account's locks
 description: |
-  A consumer with 100 credits locks 80 with one provider, and then asks three others for 30 each, which an honest one would not: its
-  own program does not look at its funds. The others have heard of the first lock, and refuse. A lock of 15 is made. An hour after the
-  first provider has closed, the rest of its lock is free again.
+  A faulty consumer with 100 credits locks 80 with one provider, then skips its own balance check and asks three others
+  for 30 each. They have received the first lock, and refuse. A lock of 15 succeeds. An hour after the first provider's
+  closing, the remainder of its lock is released.
 replications: 10
 duration: 100 min
 network: {preset: omerta, nodes: 12, loss: off, overlay: {type: random-regular, degree: 5}}

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: double-lock-proved
-title: Gossip proves a double lock to everybody
+title: Gossip spreads the proof of a double spend
 description: |
-  A consumer locks its money for a provider, and at the same moment, before everybody else, for a name of its own. Whoever has heard both
-  locks holds a proof, and tells all neighbours at once. Measured is how long it takes until everybody has it: on a good network, while
-  messages are lost, across a partition, and where a quarter of the peers pass nothing on. The control is a liar that tells nobody.
+  A consumer locks its money for a provider, and at the same time sends all other nodes a conflicting lock for a Sybil
+  identity. A node that receives both has a proof, and sends it to all neighbours at once. The scenario measures the
+  time until every node has it: without faults, with message loss, across a partition, and when a quarter of the peers
+  forward nothing. In the control, the attacker does not publish the second lock.
 replications: 5
 duration: 15 min
 network: {preset: omerta, nodes: 40, loss: off, overlay: {type: random-regular, degree: 6}}
@@ -22,7 +23,7 @@ variants:
       faults: [{type: loss, at: 100 s, duration: 10 min, nodes: all, probability: 0.25}]
   - name: partition
     set:
-      # Consumer and provider are on one side: else there is no first lock.
+      # Consumer and provider must be on the same side, or there is no first lock.
       faults:
         - type: partition
           at: 110 s

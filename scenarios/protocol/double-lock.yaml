@@ -3,11 +3,12 @@ schema_version: 2
 name: double-lock
 title: One consumer locks the same funds twice at once
 description: |
-  A consumer with 100 credits keeps two sets of books, and locks 80 for each of two providers with both. Where the providers do not know
-  it, they wait two minutes, hear of the other lock, and nobody serves. Where they have dealt with it for 20 credits before, they begin
-  at once, stop when they hear of the other lock, and lose the few seconds that they have served. In about one seed of fifty an offer
-  comes so late that the consumer has heard of its own first lock, and makes no second: then one provider serves, there is nothing to
-  prove, and the expectations that count on two locks are violated.
+  A consumer with 100 credits signs conflicting locks of 80 for two providers. Providers that do not know it wait two
+  minutes, receive the other lock and never serve. Providers with 20 credits of earlier trades start at once, stop when
+  they receive the other lock, and lose a few seconds of service.
+
+  In about one seed in fifty, an offer arrives after the consumer has received its own first lock, so it signs no second
+  one. One provider then serves, there is no proof, and the expectations that assume two locks are violated.
 replications: 10
 duration: 4 h
 network: {preset: omerta, nodes: 10, loss: off, overlay: {type: random-regular, degree: 5}}

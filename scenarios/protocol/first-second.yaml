@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: first-second
-title: From a wish to the first second of service
+title: Time from request to start of service
 description: |
-  Peers that have dealt with each other rent machines for a minute each, while one message in a hundred is lost. The time runs
-  from the moment at which a consumer wants a machine until its provider serves: an offer, the signatures of four witnesses, and
-  the lock on its way. A machine that has to boot first takes that much longer.
+  Peers with earlier trades rent VMs for a minute each, with 1 % message loss. The time from the consumer's request to
+  the start of service covers the offer, four witness signatures and delivery of the lock. A VM's boot time comes on
+  top.
 replications: 5
 duration: 25 min
 faults: [{type: loss, at: 0 s, duration: 25 min, nodes: all, probability: 0.01}]

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: five-years-of-sessions
-title: Five years of sessions in everybody's books
+title: Five years of payments in every ledger
 description: |
-  A hundred peers live through five years: three sessions of four hours a day, locked, used and paid. Each keeps the books that a node
-  keeps; belief is earned and halved, stamps are held and freed. Statements are simulated, not the messages that carry them: whole peers
-  greet their neighbours every minute, billions of times in five years. version-1/five-years.yaml goes message by message.
+  A hundred peers trade for five years, with three four-hour sessions a day. Each keeps the ledger of a live node: trust
+  limits grow and decay, and deposits are held and released. Only statements are simulated, because full nodes would
+  exchange billions of greetings in that time. version-1/five-years.yaml simulates every message.
 replications: 1
 network: {preset: omerta, nodes: 100}
 workload:

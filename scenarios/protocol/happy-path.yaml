@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: happy-path
-title: Locks and sessions when nothing goes wrong
+title: Locks and sessions without faults
 description: |
-  Twenty nodes, each of which may be consumer and provider, begin forty sessions. Every lock is made, every machine runs for ten
-  minutes, is paid for by the second, and its provider has closed the lock at the end.
+  Twenty nodes, each both consumer and provider, start forty sessions. Every lock succeeds. Each VM runs for ten minutes
+  and is paid by the second, and its provider then closes the lock.
 replications: 3
 duration: 20 min
 network: {preset: omerta, nodes: 20, loss: off, overlay: {type: random-regular, degree: 6}}

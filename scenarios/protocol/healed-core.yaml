@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: healed-core
-title: Everything goes wrong, and then nothing
+title: Safety during faults, and liveness after them
 description: |
-  For a minute messages are lost, doubled and held back, half of the network is cut off, and nodes crash. Whatever happens meanwhile, no
-  property may be violated. Then all faults end, and what was a matter of luck becomes a duty: each of the ten sessions that begin from
-  then on must be locked, served and paid.
+  For a minute, messages are lost, duplicated and reordered, the network is partitioned in half, and nodes crash. No
+  property may be violated. After the faults end, each of ten new sessions must be locked, served and paid.
 replications: 10
 duration: 40 min
 network: {preset: omerta, nodes: 14, loss: off, overlay: {type: random-regular, degree: 5}}

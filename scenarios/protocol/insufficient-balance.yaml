@@ -3,8 +3,8 @@ schema_version: 2
 name: insufficient-balance
 title: Consumers ask for more than they have
 description: |
-  Nobody has more than 100 credits; of three consumers two ask for more, and do not look at their own funds, which an honest one does
-  first. Their providers find in their own books that the money is not there, and do not serve. The third is served.
+  No account has more than 100 credits. Two of three consumers skip their own balance check and ask for more. Their
+  providers' ledgers show that the money is missing, so they do not serve. The third consumer is served.
 replications: 10
 duration: 10 min
 network: {preset: omerta, nodes: 10, loss: off, overlay: {type: random-regular, degree: 5}}

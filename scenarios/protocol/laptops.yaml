@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: laptops
-title: Everybody sleeps for 16 hours a day, and sellers are paid all the same
+title: Providers are paid although all nodes are offline 16 hours a day
 description: |
-  Forty honest peers are awake for eight hours a day, each at hours of its own, and one message in twenty is lost. They hire each
-  other's machines for twenty minutes; most wishes fail, because the provider sleeps. Two of three peers sleep through each payment. They
-  hear its statements when they wake, too late to judge them, and ask those who are awake then. Each has twenty neighbours.
+  Forty honest peers, each with twenty neighbours, are online for eight hours a day at different times, with 5 % message
+  loss. They rent VMs for twenty minutes; most requests fail because the provider is offline. Two thirds of the peers
+  miss each payment. They receive its statements on resuming, too late to confirm them directly, and ask the peers that
+  are then online.
 replications: 5
 duration: 2 d
 network: {preset: omerta, nodes: 40, loss: off, overlay: {type: random-regular, degree: 20}}

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: money-swarm
-title: Attackers who write what they like, in random worlds
+title: Random attacks on payments under random conditions
 description: |
-  One account with 100 credits writes up to seven locks for its own names and for honest providers, with rivals, witnesses of its own,
-  receipts and closings, each at an edge of the hours that the rules are made of. Peers sleep or do not, news takes up to 29 minutes or
-  half a minute, the network is whole or divided for 20 minutes, and a liar is asked. Providers serve what they can rely on: all of it
-  must be paid in the books of everybody, and the money is served once.
+  An account with 100 credits signs up to seven locks for Sybil identities and honest providers, with conflicting locks,
+  its own witnesses, receipts and closings, all timed near the protocol's deadlines. Swarm testing varies whether peers
+  go offline, whether gossip takes up to 30 seconds or 29 minutes, and whether there is a 20-minute partition; one juror
+  is Byzantine. Providers serve only locks that they can rely on. Every ledger must pay them, and no money may buy
+  service twice.
 replications: 300
 network: {preset: omerta, nodes: 6}
 workload:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: on-live-nodes
-title: A few nodes, so few that they can be live
+title: A small network for comparison with live nodes
 description: |
-  Seven nodes have three sessions, each from the lock to the closing; the last lock needs the signatures of the witnesses that the
-  first one names. "omerta devnet compare" runs the same on live nodes, which begin with the same keys and chains, and compares. Some
-  datagrams are lost, doubled or held back.
+  Seven nodes have three sessions, each from the lock to the closing; the last lock needs the signatures of the
+  witnesses that the first one names. "omerta devnet compare" runs the same on live nodes, which begin with the same
+  keys and chains, and compares. Some datagrams are lost, duplicated or reordered.
 duration: 75 s
 warm_up: 10 s
 network:

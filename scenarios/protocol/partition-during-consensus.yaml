@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: partition-during-consensus
-title: The network splits while locks are made
+title: A partition while locks are being made
 description: |
-  Locks begin every one and a half seconds; after five seconds one half of the nodes cannot reach the other for two minutes, with what is
-  on its way lost. Consumers and providers on one side still come together; the others fail, or go on afterwards. Nothing that was locked
-  is lost.
+  A lock starts every 1.5 seconds. After five seconds the network is partitioned in half for two minutes, and messages
+  in flight are lost. Sessions within one side succeed; the others fail or continue afterwards. No locked money is lost.
 replications: 5
 duration: 20 min
 network: {preset: omerta, nodes: 20, loss: off, overlay: {type: random-regular, degree: 6}}

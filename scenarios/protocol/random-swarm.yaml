@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: random-swarm
-title: Anything may go wrong at once
+title: Swarm testing with random faults and Byzantine nodes
 description: |
-  Whole sessions among seven nodes, two of which sign whatever suits them: second locks of the same money, second closings, locks without
-  money, and others' names. Each replication draws what else goes wrong, and says so before it begins: messages are lost, doubled, held
-  back or damaged, half of the network is cut off for a while, nodes crash and go on from their journals, and clocks differ. Whatever
-  happens, nobody loses more than it believed of the liars and its allowance, nobody is condemned for what he did not do, every
-  session ends in time, and the ledgers converge. Run it with many replications.
+  Complete sessions among seven nodes. Two are Byzantine: they sign conflicting locks and closings, unfunded locks, and
+  in others' names. Each replication draws and prints its faults: lost, duplicated, reordered or corrupted messages, a
+  partition, crashes with recovery from the journal, and clock skew. No node may lose more than its trust limits for the
+  Byzantine nodes plus its allowance, no honest node may be convicted, every session must end in time, and the ledgers
+  must converge. Run it with many replications.
 replications: 30
 duration: 8 h
 network: {preset: omerta, nodes: 7, loss: off, overlay: {type: random-regular, degree: 4}}

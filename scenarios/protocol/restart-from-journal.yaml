@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: restart-from-journal
-title: Every node crashes and goes on from its journal
+title: Every node crashes and recovers from its journal
 description: |
-  Sessions begin every two seconds; meanwhile each third of the nodes in turn is down for twenty seconds and takes its inputs again from
-  the journal. No node signs a second lock of the same money afterwards, or another closing, or forgets what it is owed.
+  A session starts every two seconds. Each third of the nodes in turn is down for twenty seconds and then replays its
+  journal. No node afterwards signs a conflicting lock or closing, or forgets what it is owed.
 replications: 5
 duration: 20 min
 network: {preset: omerta, nodes: 16, loss: off, overlay: {type: random-regular, degree: 6}}

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: slow-network
-title: Sessions over satellites and telephone lines
+title: Sessions over satellite, DSL and mobile links
 description: |
-  Half of the nodes hang on geostationary satellites, the others on DSL and mobile telephones; messages queue for the links and are lost
-  by up to 2 %. What gets no answer is sent again, and a receipt that is lost is replaced by the next.
+  Half of the nodes use geostationary satellites, and the rest DSL or mobile links. Messages queue for links, and up to
+  2 % are lost. Unanswered messages are retransmitted, and a lost receipt is replaced by the next.
 replications: 5
 duration: 30 min
 network:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: witness-crash
-title: A witness is gone when a lock is made
+title: Witnesses are down when a lock is made
 description: |
-  The consumer's first lock appoints five witnesses, here all other nodes, who have to sign its next one. One or two of them are gone by
-  then. Four signatures are enough: with one witness gone the next lock is made at once. With two gone it is signed when they are back,
-  too late to be used, and its provider closes it for nothing. A consumer that has noticed their absence signs nothing.
+  The consumer's first lock appoints the five other nodes as witnesses, and four must sign its next lock. With one
+  witness down, that lock is made at once. With two down it is signed when they return, too late to be used, and the
+  provider closes it without payment. A consumer that has detected their absence signs nothing.
 replications: 5
 duration: 30 min
 network: {preset: omerta, nodes: 6, loss: off, overlay: {type: complete}}

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: balance-propagation-trace
-title: "Published trace: a balance is broadcast"
+title: "Prototype trace: a balance is broadcast"
 description: |
-  The published trace lets one of nine peers broadcast a balance and claims that no message is dropped. Its runner does
-  nothing on that action, so that no message is sent, and none can be dropped. Here nobody broadcasts a balance of its own:
-  it would prove nothing. A peer's balance follows from its chain, which a cabal asks for. So the first peer locks 60 of its
-  100 credits, and a second provider's cabal refuses 60 more. With the published losses messages are dropped.
+  In the prototype's trace, one of nine peers broadcasts a balance, and no message is said to be dropped. Its runner
+  ignores that action, so no message is sent. Here balances are not broadcast, since that would prove nothing: a cabal
+  derives them from the peer's chain. The first peer locks 60 of its 100 credits, and a second provider's cabal refuses
+  another 60. At the prototype's loss rates, messages are dropped.
 seed: 42
 replications: 100
 network:

@@ -1,13 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: double-spend-attempt
-title: "Published trace: the same funds locked twice, five seconds apart"
+title: "Prototype trace: the same funds locked twice, five seconds apart"
 description: |
-  The published trace locks 80 of 100 credits at 0 s and again at 5 s with another provider, and claims that the first
-  succeeds and the second fails. Both claims hold where the consumer is honest about its chain, though not
-  about what it can afford, and where it keeps a second
-  chain that does not show the first lock: the five witnesses are the same, and remember their promise. The trace cannot
-  show more than that, because no cabal of it is without a witness of the other.
+  The prototype's trace locks 80 of 100 credits at 0 s, and again at 5 s with another provider, and claims that only the
+  first lock succeeds. That holds whether the consumer shows its true chain or a fork without the first lock, because
+  the same five witnesses remember their reservation. The trace says nothing about disjoint cabals.
 seed: 42
 replications: 100
 network:

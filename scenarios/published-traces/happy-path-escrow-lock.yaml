@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: happy-path-escrow-lock
-title: "Published trace: happy path of an escrow lock"
+title: "Prototype trace: happy path of an escrow lock"
 description: |
-  The published trace claims that a consumer locks 10 of its 100 credits with five witnesses. Here the machines do it, with
-  verified signatures and a quorum of four: the claim holds. What the trace calls threshold is three. The candidate floor is
-  lowered to the five witnesses that the trace has.
+  The prototype's trace claims that a consumer locks 10 of its 100 credits with five witnesses. The claim holds with the
+  real state machines, verified signatures and a quorum of four (the trace's threshold is three). The minimum number of
+  candidates is lowered to the trace's five witnesses.
 
-  The published network has losses; one lost message of consumer or provider can undo the lock, so that the claim holds
-  nearly always, not always.
+  The prototype's network is lossy, and one lost message from the consumer or provider can fail the lock, so the claim
+  occasionally fails there.
 seed: 42
 replications: 100
 network:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: insufficient-balance-trace
-title: "Published trace: a lock of more than there is"
+title: "Prototype trace: a lock above the balance"
 description: |
-  The published trace claims that a lock of 150 out of 100 credits fails, which holds, even for a
-  consumer that does not look at its own funds before it asks. It leaves its provider waiting for a
-  lock for ever; here the consumer tells the provider, or its timeout does, and it comes to rest.
+  The prototype's trace claims that a lock of 150 out of 100 credits fails. That holds even if the consumer skips its
+  own balance check. The trace leaves the provider waiting indefinitely; here a message from the consumer or a timeout
+  ends the wait.
 seed: 42
 replications: 100
 network:

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: slow-network-trace
-title: "Published trace: a lock over satellites"
+title: "Prototype trace: a lock over satellites"
 description: |
-  The published trace puts consumer, provider and one witness on geostationary satellites and claims that the lock is made.
-  On a network without losses it is, every time. With the published losses of 2 % at each satellite it is not: four messages
-  between consumer and provider are sent once, and about one lock in ten is not made, or not acknowledged, when one of them
-  is lost. It costs the consumer nothing but time.
+  The prototype's trace puts consumer, provider and one witness on geostationary satellites and claims that the lock is
+  made. On a network without losses it is, every time. With the prototype's loss of 2 % at each satellite it is not:
+  four messages between consumer and provider are sent once, and about one lock in ten is not made, or not acknowledged,
+  when one of them is lost. It costs the consumer nothing but time.
 seed: 42
 replications: 200
 network:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: witness-partition
-title: "Published trace: the cabal is cut in two"
+title: "Prototype trace: a partition splits the cabal"
 description: |
-  The published trace cuts off three of five witnesses from 0.5 s to 10.5 s, and claims that three witnesses accept and that
-  no message is dropped. Neither holds. With a quorum of four, no side can decide; messages to the other side are lost, and
-  votes are not sent again. So the lock fails, which costs nobody anything; asked again after the partition, it is made.
+  The prototype's trace cuts off three of five witnesses from 0.5 s to 10.5 s, and claims that three witnesses accept
+  and that no message is dropped. Neither holds. With a quorum of four, no side can decide; messages to the other side
+  are lost, and votes are not retransmitted. So the lock fails, at no cost, and a retry after the partition succeeds.
 seed: 42
 replications: 100
 network:

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: cut-off-consumer
-title: A consumer that is away when its lock expires
+title: A consumer is partitioned when its lock expires
 description: |
-  A provider never acknowledges a lock, and the consumer is cut off from everybody for longer than it asks the witnesses to
-  release it. The funds fall back to it when no settlement can come any more.
+  A provider never acknowledges a lock, and the consumer is partitioned for longer than it retries the release. The
+  funds must return to it once no settlement is possible.
 
-  Found by "omerta hunt" with the shipped rules: they were never free again.
+  Guards against: funds that stay locked for ever.
 replications: 1
 network: {preset: omerta, nodes: 7, loss: off}
 workload:

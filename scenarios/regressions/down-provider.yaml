@@ -3,8 +3,8 @@ schema_version: 2
 name: down-provider
 title: A provider that is down when its unpaid minute ends
 description: |
-  The consumer signs nothing. Its provider crashes within the minute that it serves unpaid, and is back too soon to count as having
-  slept. The time in which it was down does not count beyond that minute.
+  The consumer signs nothing. Its provider crashes during the minute that it serves unpaid, and restarts too soon to
+  count as having been offline. Its downtime must not count beyond that minute.
 replications: 1
 duration: 1 h
 network: {preset: omerta, nodes: 6, loss: off}

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: late-provider
-title: A provider that begins late, and counts the time in which its consumer waited
+title: A provider starts late and bills the waiting time
 description: |
-  The machine takes nine minutes to come. With each receipt its provider then says that it has run half a minute longer than it has, which
-  never is more than was paid for, nor more than the time since the lock. A look at the machine vouches for ten seconds only, so the
-  consumer leaves after the minute that it forgives.
+  The VM takes nine minutes to start. With each receipt, the provider then overstates its running time by 30 seconds,
+  staying within both the amount paid and the time since the lock. Each check of the VM vouches for only ten seconds, so
+  the consumer leaves once its one-minute tolerance is used up.
 replications: 1
 duration: 1 h
 network: {preset: omerta, nodes: 6, loss: off}

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: paused-consumer
-title: A consumer that sleeps until its lock has expired
+title: A consumer is suspended until its lock has expired
 description: |
-  A consumer sleeps for a quarter of an hour, and hears nothing. When it goes on, its lock has expired, and the witnesses let
-  go of it before the consumer notices that it never got a machine.
+  A consumer is suspended for 15 minutes and receives nothing. When it resumes, its lock has expired, and the witnesses
+  release it before the consumer detects that it never got a VM.
 
-  Found by "omerta hunt" with the shipped rules: the session that never was gave the funds back a second time.
+  Guards against: the aborted session refunding the lock a second time.
 replications: 1
 network: {preset: omerta, nodes: 7, loss: off}
 workload:

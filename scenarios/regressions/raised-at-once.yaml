@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: raised-at-once
-title: Two locks that are raised at once before strangers
+title: Two locks are topped up at once before disjoint cabals
 description: |
-  An honest consumer with 100 credits has two sessions under locks of 40 each, whose cabals have nobody in common. In the same
-  moment its owner adds 20 to both. Each sum could be paid, but not both, and neither cabal can tell.
+  An honest consumer with 100 credits has two sessions with locks of 40 and disjoint cabals. Its owner adds 20 to both
+  at once. Either top-up is affordable, but not both, and neither cabal can detect that.
 
-  The consumer did not look at its own funds: it signed for 120 credits, of which its chain would have convicted it.
+  Guards against: the consumer signing for 120 credits, which its own chain would prove to be overspending.
 replications: 1
 duration: 4 min
 network: {preset: omerta, nodes: 13, loss: off}

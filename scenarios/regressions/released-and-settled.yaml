@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: released-and-settled
-title: A lock that is released while its settlement is on the way
+title: A lock is released while its settlement is in flight
 description: |
-  A provider never hands over its machine. The consumer hears nothing of the settlement, since it is cut off meanwhile; when it
-  is back, the lock has expired, and the witnesses let go of it.
+  A provider never delivers its VM. The consumer is partitioned and misses the settlement. When it reconnects, the lock
+  has expired and the witnesses release it.
 
-  Found in the scenario healed-core, seed -3277084021577470138: the settlement gave the funds back a second time.
+  Guards against: the settlement refunding the lock a second time.
 replications: 1
 network: {preset: omerta, nodes: 7, loss: off}
 workload:

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: unheard-witness
-title: One witness lies, and one has never heard of the lock
+title: One witness is Byzantine, and another never received the lock
 description: |
-  A consumer wants the funds of an unused lock back, for which four of five witnesses have to let go of it. One does not
-  answer for spite, and one did not because it knew of no such lock.
+  A consumer needs four of five witnesses to release an unused lock. One refuses to answer, and another does not know
+  the lock.
 
-  Found in the scenario random-swarm, seed 7869508720035817378: the funds were never free again.
+  Guards against: the second witness staying silent too, so that the funds stay locked for ever.
 replications: 1
 network: {preset: omerta, nodes: 7, loss: off}
 workload:

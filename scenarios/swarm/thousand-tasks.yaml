@@ -1,13 +1,14 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
-title: A thousand tasks on fifty home computers that come and go
+title: A batch job of a thousand tasks on fifty home computers under churn
 description: |
-  A consumer has 1,000 tasks of 20 minutes each and rents up to 50 machines, one of each provider. The providers are home computers: each is on for some
-  hours and off for some, and what runs on it is gone when it goes. How long does the job take, what does it cost, and how much work is lost, if tasks begin
-  anew, and if their state is saved every five minutes? A replication takes a minute or two.
+  A consumer has 1,000 tasks of 20 minutes and rents up to 50 VMs, one per provider. The providers are home computers
+  that alternate between hours online and offline, and lose their VMs when they go offline. The scenario measures the
+  job's time, cost and lost work, without checkpoints and with one every five minutes. A replication takes a minute or
+  two.
 
-  Computers that come back ask the others what they have missed. A provider that leaves in the middle of a session claims its last
-  receipt when it returns; until then the difference is in books.unpaid.
+  Returning nodes ask their peers what they missed. A provider that leaves during a session claims its last receipt when
+  it returns; until then the difference is in books.unpaid.
 replications: 3
 duration: 3 d
 x-homes: &homes [

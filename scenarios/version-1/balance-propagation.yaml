@@ -1,12 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: balance-propagation
-title: What one cabal has locked, the next cabals know
+title: Later cabals learn of an account's earlier locks
 description: |
-  A consumer with 100 credits locks 80 with one provider, and then asks three others for 30 each,
-  which an honest one would not. Their cabals had no part
-  in the first lock; they learn of it from the consumer's chain, whose head the request names, and refuse. A lock of the
-  20 credits that are left is made, and when everything has expired and been released, one of 100 again.
+  A faulty consumer with 100 credits locks 80 with one provider, then asks three others for 30 each. Their cabals learn
+  of the first lock from the consumer's chain, whose head is in the request, and refuse. A lock of the remaining 20
+  credits succeeds, and so does one of 100 after all locks have expired and been released.
 replications: 20
 network:
   preset: omerta

@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: departures
-title: What witnesses can do with their messages
+title: Witnesses that withhold, forge or flood messages
 description: |
-  Two of the seven nodes among which cabals are drawn keep their messages to themselves, forge them, or send each of them
-  twenty times. Every lock is made nevertheless: a forged message counts as much as none. Five silent ones are too many:
-  no lock is made, and no funds are lost.
+  Two of the seven candidate witnesses withhold their messages, forge them, or send each twenty times. Every lock still
+  succeeds, since forged messages are ignored. With five silent witnesses no lock succeeds, and no funds are lost.
 replications: 2
 network: {preset: omerta, nodes: 30, loss: off}
 workload:

@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: double-lock-proved
-title: Gossip proves a double lock to everybody
+title: Gossip spreads the proof of a double spend
 description: |
-  A consumer with 100 credits asks two providers at once for a lock of 80 credits each, without a look at its own funds. Few
-  witnesses are in both cabals, so that both locks may come about. Sixty whole peers learn of each other by gossip alone:
-  whoever sees both results has a proof, and passes it on. Measured is how long it takes until somebody has it and until
-  everybody does, on a good network, while messages are lost, across a partition, and where a quarter of the peers pass
-  nothing on. The control is peers without gossip. Its expectation that nothing is proved is violated in about two seeds of
-  three: there one or two of the sixty come by a proof themselves, and it goes no further.
+  A consumer with 100 credits skips its balance check and asks two providers at once for locks of 80. The cabals overlap
+  little, so both locks may succeed. Sixty full nodes learn about each other only by gossip; a node that receives both
+  results has a proof, and forwards it. The scenario measures the time until the first node and all nodes have it:
+  without faults, with message loss, across a partition, and when a quarter of the peers forward nothing.
+
+  The control has no gossip. Its expectation of no proof is violated in about two seeds of three, in which one or two
+  nodes obtain a proof themselves that spreads no further.
 replications: 5
 duration: 15 min
 network:

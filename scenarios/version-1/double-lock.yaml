@@ -3,11 +3,10 @@ schema_version: 1
 name: double-lock
 title: One consumer locks the same funds twice at once
 description: |
-  A consumer with 100 credits keeps two chains and asks two providers at once for a lock of 80 credits, each on a chain that
-  does not show the other lock. Where both cabals are drawn among seven witnesses, they have at least three in common, who
-  promise the funds once: no second lock comes about. Where each provider knows sixteen witnesses of its own, the cabals
-  have one witness in common or none, and both locks come about: too few see both. Then only the two chains
-  prove who did it.
+  A consumer with 100 credits forks its chain and asks two providers at once for locks of 80, one on each fork. If both
+  cabals are drawn from seven witnesses, they share at least three, which reserve the funds only once, so no second lock
+  succeeds. If each provider knows its own sixteen witnesses, the cabals share at most one and both locks succeed. Only
+  the two forks then prove the fraud.
 replications: 20
 network:
   preset: omerta

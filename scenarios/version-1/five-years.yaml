@@ -3,9 +3,9 @@ schema_version: 1
 name: five-years-of-sessions
 title: Five years of sessions, message by message
 description: |
-  Two hundred nodes live through five years by the machines of the protocol: three sessions of four hours a day, locked, used,
-  attested and paid. Chains grow, trust is earned and fades, and providers need ever new witnesses. Nothing happens between
-  sessions, and witnesses look at a machine once instead of every minute; see knowledge and per_day.
+  Two hundred nodes run the protocol's state machines for five years, with three four-hour sessions a day: locked, used,
+  attested and paid. Chains grow, trust scores rise and decay, and providers keep needing new witnesses. Nodes are idle
+  between sessions, and witnesses check a VM once instead of every minute; see knowledge and per_day.
 replications: 1
 network: {preset: omerta, nodes: 200, loss: off}
 workload:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: happy-path
-title: Locks and sessions when nothing goes wrong
+title: Locks and sessions without faults
 description: |
-  Sixty nodes, each of which may be consumer, provider and witness, begin forty sessions. Every lock is made, every
-  machine runs for ten minutes, the witnesses attest how long, and that time is paid.
+  Sixty nodes, each of which may be consumer, provider and witness, begin forty sessions. Every lock is made, every VM
+  runs for ten minutes, the witnesses attest how long, and that time is paid.
 replications: 3
 network:
   preset: omerta

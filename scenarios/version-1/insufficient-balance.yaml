@@ -3,9 +3,9 @@ schema_version: 1
 name: insufficient-balance
 title: Consumers ask for more than they have
 description: |
-  Nobody has more than 100 credits; of three consumers two ask for more, without a look at their own
-  funds, which an honest one takes first. Every witness finds out by the consumer's own
-  chain, and the cabal refuses at once. The third lock shows that the cabals do not refuse everything.
+  No account has more than 100 credits. Two of three consumers skip their own balance check and ask for more. Every
+  witness detects this from the consumer's chain, and the cabal refuses at once. The third lock shows that cabals accept
+  a valid request.
 replications: 20
 network:
   preset: omerta

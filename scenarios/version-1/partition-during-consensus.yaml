@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: partition-during-consensus
-title: The network splits while cabals decide
+title: A partition while cabals vote
 description: |
-  Locks begin every one and a half seconds; after five seconds one half of the nodes cannot reach the other for two minutes, with what
-  is on its way lost. Locks of which a quorum is on one side still come about; the others fail. After the partition new
-  locks come about again, and in the end no funds are bound.
+  A lock starts every 1.5 seconds. After five seconds the network is partitioned in half for two minutes, and messages
+  in flight are lost. Locks with a quorum on one side succeed; the others fail. New locks succeed after the partition,
+  and no funds stay locked at the end.
 replications: 10
 network:
   preset: omerta

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: random-swarm
-title: Anything may go wrong at once
+title: Swarm testing with random faults and Byzantine nodes
 description: |
-  One lock after another among fourteen nodes. Each replication draws what goes wrong, and says so before it begins: messages
-  are lost, doubled, held back or damaged, half of the network is cut off for a while, nodes crash and restart from their
-  journals, and one node signs two different stories. Whatever happens, no property may be violated: funds are conserved,
-  results agree, nobody is condemned for what he did not do, and everybody comes to rest. Run it with many replications.
+  A series of locks among fourteen nodes. Each replication draws and prints its faults: lost, duplicated, reordered or
+  corrupted messages, a partition, crashes with recovery from the journal, and one equivocating node. No property may be
+  violated: funds are conserved, results agree, no honest node is convicted, and every state machine ends. Run it with
+  many replications.
 replications: 50
 network:
   preset: omerta

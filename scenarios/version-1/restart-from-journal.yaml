@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: restart-from-journal
-title: Every node crashes and goes on from its journal
+title: Every node crashes and recovers from its journal
 description: |
-  Sessions begin every two seconds; meanwhile each third of the nodes in turn is down for twenty seconds and takes its
-  inputs again from the journal. No node signs another history of its own afterwards, promises funds twice, or forgets what
-  it holds.
+  A session starts every two seconds. Each third of the nodes in turn is down for twenty seconds and then replays its
+  journal. No node afterwards forks its chain, reserves funds twice, or forgets what it holds.
 replications: 20
 network:
   preset: omerta

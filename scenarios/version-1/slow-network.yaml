@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: slow-network
-title: Locks over satellites and telephone lines
+title: Locks over satellite, DSL and mobile links
 description: |
-  Half of the nodes hang on geostationary satellites, the others on DSL and mobile telephones; messages queue for the links
-  and are lost by up to 2 %. Nothing is sent again while a cabal decides, so that some locks fail when a message of the
-  consumer or the provider is lost. A failed lock costs nobody anything: it is released or expires.
+  Half of the nodes use geostationary satellites, and the rest DSL or mobile links. Messages queue for links, and up to
+  2 % are lost. Nothing is retransmitted while a cabal votes, so a lost message from the consumer or provider can fail a
+  lock. A failed lock costs nothing: it is released or expires.
 replications: 10
 network:
   preset: omerta

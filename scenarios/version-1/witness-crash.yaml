@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: witness-crash
-title: A witness is gone in each phase of a lock
+title: A witness crashes in each phase of a lock
 description: |
-  One lock, by a cabal of all five candidates. One of them crashes at another moment in each variant: before
-  the request, while it answers, while the cabal votes, before the result is final, and when the lock is held; it comes back
-  after ten minutes. A cabal can do without one witness, so that the lock is made, and released when it expires.
+  One lock, by a cabal of all five candidates. One of them crashes at a different moment in each variant: before the
+  request, while it answers, while the cabal votes, before the result is final, and when the lock is held; it restarts
+  after ten minutes. A cabal tolerates one missing witness, so the lock is made, and released when it expires.
 replications: 10
 network:
   preset: omerta

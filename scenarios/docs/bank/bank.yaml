@@ -1,5 +1,5 @@
 schema_version: 2
-title: Three tellers, and a fourth
+title: A bank queue with three or four tellers
 plugins: [Bank.java]
 replications: 20
 warm_up: 10 h

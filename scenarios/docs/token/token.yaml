@@ -1,5 +1,5 @@
 schema_version: 2
-title: A token that is made anew by who misses it
+title: Token passing with regeneration after a timeout
 plugins: [Token.java]
 replications: 5
 duration: 5 min

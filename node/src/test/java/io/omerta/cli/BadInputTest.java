@@ -161,7 +161,7 @@ class BadInputTest {
             assertRefused("run", scenario.toString(), "--out", out.toString());
             assertEquals(
                     "error: cannot write results to " + out + ": " + file
-                            + " is a file; make room, or choose another folder with --out DIR\n",
+                            + " is a file; free disk space, or choose another folder with --out DIR\n",
                     transcript.err());
         }
     }
@@ -241,7 +241,7 @@ class BadInputTest {
             delimiter = '|',
             textBlock =
                     """
-            traces.json            | replay | {"schema_version":1 | traces.json is damaged: it is not JSON, or cut off; run the scenario again
+            traces.json            | replay | {"schema_version":1 | traces.json is damaged: it is not JSON, or truncated; run the scenario again
             traces.json            | diff   | []                  | traces.json has schema version none; this program reads 1
             traces.json            | replay | {"schema_version":1,"traces":[{}]} | traces.json is damaged: the field "variant" is missing; run the scenario again
             result.json            | report | {                   | result.json:1:2: cannot be parsed: Unexpected end-of-input: expected close marker for Object; run the scenario again to write the file anew

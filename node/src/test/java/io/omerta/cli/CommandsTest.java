@@ -66,7 +66,7 @@ class CommandsTest {
                 runExpecting(
                         "- {metric: gossip.t50, equals: 150, tolerance: {standard_errors: 2}}", "--replications", "1"));
 
-        assertTrue(transcript.out().contains("; too few to say how exact it is\n"), transcript.out());
+        assertTrue(transcript.out().contains("; too few for a confidence interval\n"), transcript.out());
     }
 
     @Test

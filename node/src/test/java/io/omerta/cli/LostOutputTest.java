@@ -33,7 +33,7 @@ class LostOutputTest {
         String said = said(process);
 
         assertEquals(3, process.waitFor(), said);
-        assertTrue(said.startsWith("error: the output is cut off: "), said);
+        assertTrue(said.startsWith("error: the output is truncated: "), said);
     }
 
     @Test

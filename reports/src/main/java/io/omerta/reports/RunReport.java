@@ -30,8 +30,9 @@ public final class RunReport {
 
     /** What is said where there are no {@link Fonts}. */
     public static final String NO_PICTURES =
-            "this machine has no font, so the report's charts are drawn by the browser alone. For SVG and PNG files "
-                    + Fonts.REMEDY + ", or copy the run's folder to a machine with one, and run: omerta report RUN_DIR";
+            "this computer has no font, so the report's charts are drawn by the browser alone. For SVG and PNG files "
+                    + Fonts.REMEDY
+                    + ", or copy the run's folder to a computer with one, and run: omerta report RUN_DIR";
 
     private RunReport() {}
 

@@ -98,8 +98,8 @@ public final class Follower {
             refuseFailure(left);
             tries = left.size() < missing.size() || study.stored(left) > stored ? 0 : tries + 1;
             if (tries == MOST_TRIES) {
-                throw new InvalidInputException("part " + left.first() + " of " + study.shards() + " was lost "
-                        + MOST_TRIES + " times, and no other got further" + log(left.first()));
+                throw new InvalidInputException("shard " + left.first() + " of " + study.shards() + " was lost "
+                        + MOST_TRIES + " times, and no other made progress" + log(left.first()));
             }
             missing = left;
             job = "";
@@ -108,7 +108,8 @@ public final class Follower {
     }
 
     private String goesOn(String job) {
-        return "job " + job + " goes on; the same command follows it again; end it with: " + cluster.cancelCommand(job);
+        return "job " + job + " is still running; repeat the command to follow it, or cancel it with: "
+                + cluster.cancelCommand(job);
     }
 
     private Path jobFile() {
@@ -127,9 +128,9 @@ public final class Follower {
         }
         String former = read(optionsFile()).strip();
         if (!former.isEmpty() && !former.equals(options)) {
-            throw new InvalidInputException("job " + job + " of this study is under way with other options: " + former
-                    + "\ngive those to follow it, or end it first with: " + cluster.cancelCommand(job)
-                    + "\nwhat it has found is kept");
+            throw new InvalidInputException("job " + job + " of this study is running with other options: " + former
+                    + "\nuse those to follow it, or cancel it first with: " + cluster.cancelCommand(job)
+                    + "\nits results so far are kept");
         }
         return job;
     }
@@ -160,7 +161,7 @@ public final class Follower {
                     throw new InvalidInputException(silence.getMessage() + "\n" + goesOn(job), silence);
                 }
                 if (unanswered == 2) { // the first may be Ctrl-C, which ends the cluster's program too
-                    user.note(silence.getMessage() + "\nit is asked again for some minutes");
+                    user.note(silence.getMessage() + "\nretrying for some minutes");
                 }
             }
             pauseMillis = Math.min(LONGEST_PAUSE * shortestWaitMillis, pauseMillis * 5 / 4);
@@ -172,10 +173,11 @@ public final class Follower {
     private void tell(String job, JobState state, int there, Set<String> said) {
         for (String obstacle : state.obstacles()) {
             if (said.size() < MOST_OBSTACLES && said.add(obstacle)) {
-                user.note("job " + job + " waits: " + obstacle);
+                user.note("job " + job + " is pending: " + obstacle);
             }
         }
-        user.progress(there + " of " + study.shards() + " parts, " + state.active() + " wait or run in job " + job);
+        user.progress(
+                there + " of " + study.shards() + " shards, " + state.active() + " pending or running in job " + job);
     }
 
     private boolean pause(long millis) {
@@ -205,8 +207,8 @@ public final class Follower {
         for (int part : missing) {
             String code = read(study.folder().resolve(part + EXIT_CODE)).strip();
             if (TaskScript.FINAL_CODES.stream().map(String::valueOf).anyMatch(code::equals)) {
-                throw new InvalidInputException("part " + part + " of " + study.shards() + " failed" + log(part)
-                        + "\nwhat others have found is kept; run the same again when it is mended");
+                throw new InvalidInputException("shard " + part + " of " + study.shards() + " failed" + log(part)
+                        + "\nthe other results are kept; fix the cause and repeat the command");
             }
         }
     }
@@ -224,8 +226,7 @@ public final class Follower {
     private String log(int part) {
         Path log = study.folder().resolve("logs").resolve(part + ".txt");
         if (!Files.isRegularFile(log)) {
-            return "; it has not even written " + log
-                    + "\ndo the nodes see that folder, and may their user write to it?";
+            return "; it did not write " + log + "\ncheck that the compute nodes can see and write to that folder";
         }
         List<String> lines =
                 read(log).lines().filter(line -> !TaskScript.isOfTimes(line)).toList();

@@ -62,7 +62,7 @@ public final class Kubernetes implements Cluster {
         for (Path needed : List.of(study.folder(), study.directory())) {
             if (!needed.toAbsolutePath().normalize().startsWith(mount)) {
                 throw new InvalidInputException(needed.toAbsolutePath() + " is not on the volume " + claim
-                        + ", which is mounted at " + mount + "; work there, and let --out be there too");
+                        + ", which is mounted at " + mount + "; put the working directory and --out on it");
             }
         }
         TaskScript.logs(study);
@@ -216,8 +216,8 @@ public final class Kubernetes implements Cluster {
     }
 
     private static String advice(String warning) {
-        return (warning.contains("cpu") ? " (--threads says how many cores a part asks for)" : "")
-                + (warning.contains("memory") ? " (--pod-memory says how much memory a part asks for)" : "")
+        return (warning.contains("cpu") ? " (--threads sets the cores that a shard requests)" : "")
+                + (warning.contains("memory") ? " (--pod-memory sets the memory that a shard requests)" : "")
                 + (warning.contains("PodSecurity") ? " (check the --pod-template)" : "");
     }
 

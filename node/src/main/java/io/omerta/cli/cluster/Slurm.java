@@ -76,12 +76,12 @@ public final class Slurm implements Cluster {
         if (!answer.good()) {
             throw new InvalidInputException("Slurm refuses the job: " + answer.err()
                     + (answer.err().contains("array")
-                            ? "; it takes no more tasks than MaxArraySize says, so ask for fewer with --shards N"
-                            : "; options for it are given with --sbatch, such as --sbatch=--partition=NAME"));
+                            ? "; MaxArraySize limits the number of tasks, so request fewer with --shards N"
+                            : "; pass Slurm options with --sbatch, such as --sbatch=--partition=NAME"));
         }
         Matcher job = JOB.matcher(answer.out());
         if (!job.find()) {
-            throw new InvalidInputException("Slurm has made no job of it: " + answer.err());
+            throw new InvalidInputException("Slurm created no job: " + answer.err());
         }
         return job.group();
     }

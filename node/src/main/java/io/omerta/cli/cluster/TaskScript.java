@@ -46,7 +46,7 @@ final class TaskScript {
         try {
             return Files.createDirectories(logs);
         } catch (IOException e) {
-            throw new InvalidInputException("cannot make " + logs + ": " + FileTrouble.reason(e), e);
+            throw new InvalidInputException("cannot create " + logs + ": " + FileTrouble.reason(e), e);
         }
     }
 

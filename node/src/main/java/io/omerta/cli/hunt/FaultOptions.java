@@ -41,7 +41,7 @@ final class FaultOptions {
         FaultModel model = FaultModel.of(kinds, total, healed == null ? null : healed.toNanos());
         if (!model.isDefault() && !Hunt.injectsFaults(scenario)) {
             throw new InvalidInputException(
-                    "the fuzzer injects no faults into the payments workload; leave out --faults, --max-faults and --heal-by");
+                    "the fuzzer injects no faults into the payments workload; omit --faults, --max-faults and --heal-by");
         }
         Long duration = scenario.durationNanos();
         if (healed != null && duration != null && healed.toNanos() >= duration) {

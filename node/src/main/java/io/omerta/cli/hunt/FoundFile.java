@@ -62,8 +62,8 @@ final class FoundFile {
                     .print(FoundScenario.text(least, scenario, Path.of("").toAbsolutePath()));
             throw new InvalidInputException(
                     "cannot write " + file + ": " + FileTrouble.reason(e)
-                            + "; what was found is printed instead: save it as a file of the present folder, or choose"
-                            + " another place with --to",
+                            + "; the failing scenario is printed instead: save it in the current folder, or choose another"
+                            + " path with --to",
                     e);
         }
     }
@@ -76,8 +76,8 @@ final class FoundFile {
     private static String replace(Terminal terminal, Failing least, String scenario, Path file) throws IOException {
         for (String changed : FoundScenario.changedFiles(least)) {
             terminal.err()
-                    .println("warning: " + changed + " was changed meanwhile; " + file
-                            + " was found with what was in it before, and may fail only with that");
+                    .println("warning: " + changed + " changed during the search; " + file
+                            + " was found with its earlier content, and may fail only with that");
         }
         if (!Files.isRegularFile(file)) {
             return FoundScenario.write(least, scenario, file);
@@ -94,7 +94,7 @@ final class FoundFile {
             return FoundScenario.write(least, scenario, file);
         } finally {
             if (!Files.exists(file) || Files.mismatch(kept, file) >= 0) {
-                terminal.err().println("what " + file + " held before is kept as " + kept);
+                terminal.err().println("the earlier content of " + file + " is saved as " + kept);
             } else if (!isKept) {
                 Files.delete(kept);
             }
@@ -120,7 +120,7 @@ final class FoundFile {
         terminal.out().println("          " + least.violation().measured());
         terminal.out()
                 .println("minimal   " + size(least) + ", " + (hunted > 0 ? "found after " + runs(hunted) + " and " : "")
-                        + "made small by " + (hunted > 0 ? runs : runs(runs)));
+                        + "minimised in " + (hunted > 0 ? runs : runs(runs)));
         terminal.out().println("replay    " + RunCommandLine.of("run", file));
         terminal.err().println("sequence diagram: " + RunCommandLine.of("view", file));
         terminal.out().println("trace     " + trace);

@@ -93,9 +93,9 @@ public final class HuntCommand implements Callable<Integer> {
         if (scenario.swarm() != null
                 || scenario.variants().stream().anyMatch(each -> each.scenario().swarm() != null)) {
             terminal.err()
-                    .println(
-                            Warnings.note("a hunt draws nothing of the swarm: it begins with the scenario as it stands;"
-                                    + " to hunt with other values, make them variants"));
+                    .println(Warnings.note(
+                            "the fuzzer ignores \"swarm\" and starts from the scenario as written; to fuzz other values,"
+                                    + " make them variants"));
         }
         try (Interruption interruption = new Interruption(terminal);
                 ProgressLine progress = new ProgressLine(terminal);
@@ -104,7 +104,7 @@ public final class HuntCommand implements Callable<Integer> {
             boolean found = scenario.variants().isEmpty()
                     ? hunt(scenario, token, progress, tries)
                     : huntEach(scenario, token, progress, tries);
-            terminal.err().println("every run that was tried: " + tries.file());
+            terminal.err().println("all runs: " + tries.file());
             CliExit nothing = undecided ? CliExit.INCONCLUSIVE : CliExit.HELD;
             return (token.isCancelled() ? CliExit.INTERRUPTED : found ? CliExit.VIOLATED : nothing).code();
         }
@@ -126,14 +126,13 @@ public final class HuntCommand implements Callable<Integer> {
     private void refuse(Scenario scenario) {
         Path file = scenarioOptions.file();
         if (!(scenario.subject() instanceof Subject.Mesh)) {
-            throw new InvalidInputException(
-                    file + ": a hunt is for scenarios with nodes, and this one is about an economy;"
-                            + " see: omerta search --help");
+            throw new InvalidInputException(file
+                    + ": fuzzing needs a network scenario, and this is an economic study; see: omerta search --help");
         }
         if (!Hunt.hasPrey(scenario)) {
-            throw new InvalidInputException(file
-                    + ": nothing in this scenario can be violated; let it run sessions, give your model checks(), or expect that a metric is"
-                    + " at_most something");
+            throw new InvalidInputException(
+                    file + ": nothing in this scenario can be violated; run sessions, give your model checks(), or add"
+                            + " an expectation with at_most");
         }
         UnmeasuredMetric.refuseProperties(scenario, known, "--except");
         foundFile.refuseTaken(!scenario.variants().isEmpty());
@@ -152,19 +151,19 @@ public final class HuntCommand implements Callable<Integer> {
                     judged.set(true);
                     tries.add(variant, draft, trial);
                     progress.update(
-                            () -> "run " + budget.runs() + ", came by " + covered + " transitions and kinds of faults");
+                            () -> "run " + budget.runs() + ", covered " + covered + " transitions and kinds of faults");
                 });
         if (!judged.get() && !token.isCancelled()) {
             undecided = true;
             progress.println((variant.isEmpty() ? scenario.name() : variant)
-                    + ": inconclusive, since not even the run without an adversary came to a result; give a larger --budget,"
-                    + " or see what \"omerta run\" says");
+                    + ": inconclusive, because even the run without an adversary did not finish; raise --budget,"
+                    + " or try \"omerta run\"");
         }
         if (result.failing() == null && result.unjudged() > 0) {
             progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + result.unjudged() + " of "
                     + FoundFile.runs(budget.runs())
-                    + " came to no result, so what they violate is not known: a run is broken off if it grows far"
-                    + " longer than the undisturbed one, as in a storm of messages. They are the inconclusive ones in "
+                    + " did not finish, so their violations are unknown: a run is aborted if it grows far longer"
+                    + " than the fault-free one, as in a message storm. They are marked inconclusive in "
                     + tries.file()));
         }
         return new Prey(result, budget.runs(), ProcessorTime.nanos() - sinceNanos);
@@ -191,16 +190,16 @@ public final class HuntCommand implements Callable<Integer> {
         if (failing == null) {
             terminal.out()
                     .println(scenario.name() + ": nothing was violated in " + FoundFile.runs(prey.runs())
-                            + ", which came by " + prey.result().covered() + " transitions and kinds of faults");
+                            + ", which covered " + prey.result().covered() + " transitions and kinds of faults");
             prey.result().anyway().forEach(id -> terminal.out()
-                    .println(id + " was, but by the shipped rules it is as well"));
+                    .println(id + " was violated, but the built-in rules violate it too"));
             return false;
         }
         progress.println(failing.violation().id() + " is violated in run " + prey.runs());
         Budget budget = smaller(token);
         foundFile.write(terminal, scenario.name(), least(failing, budget, progress), prey.runs(), budget.runs());
         terminal.err()
-                .println("to look for something else, add --except "
+                .println("to look for other violations, add --except "
                         + failing.violation().id());
         return true;
     }

@@ -57,13 +57,13 @@ final class HuntTable {
     void nothing(String name, long runs, long nanos, Hunt.Result result) {
         hunted++;
         String why =
-                result.anyway().isEmpty() ? "" : "by the shipped rules as well: " + String.join(", ", result.anyway());
+                result.anyway().isEmpty() ? "" : "also with the built-in rules: " + String.join(", ", result.anyway());
         print(name, "nothing", runs, seconds(nanos), "", why);
     }
 
     /** @return whether anything was found */
     boolean end() {
-        terminal.out().println(violated + " of " + hunted + " variants violate something");
+        terminal.out().println(violated + " of " + hunted + " variants have a violation");
         return violated > 0;
     }
 }

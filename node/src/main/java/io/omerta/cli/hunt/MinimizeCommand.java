@@ -79,7 +79,7 @@ public final class MinimizeCommand implements Callable<Integer> {
             Trials trials = new Trials(budget);
             for (String variant : variants) {
                 Scenario each = scenario.variant(variant);
-                progress.update(() -> "looking for a run that fails");
+                progress.update(() -> "looking for a failing run");
                 Failing failing = FirstFailure.of(each, property, met.getOrDefault(variant, Set.of()), trials);
                 if (failing != null) {
                     progress.println(failing.violation().id() + " is violated with seed "
@@ -88,8 +88,9 @@ public final class MinimizeCommand implements Callable<Integer> {
                             && property == null
                             && each.replications() > 1
                             && FirstFailure.isOfAll(each, failing.violation().id())) {
-                        progress.println("it is expected of all replications together, and may hold of them;"
-                                + " name another with --property, or give the folder of a run");
+                        progress.println(
+                                "this expectation applies to all replications together, and may hold for them; choose"
+                                        + " another with --property, or give a run folder");
                     }
                     Failing least = Minimiser.minimise(
                             failing,
@@ -102,9 +103,9 @@ public final class MinimizeCommand implements Callable<Integer> {
             terminal.out()
                     .println(
                             budget.isSpent()
-                                    ? "no run that fails was found before the budget was spent"
+                                    ? "no failing run was found within the budget"
                                     : scenario.name() + ": nothing is violated"
-                                            + (property == null ? "" : " that is called " + property)
+                                            + (property == null ? "" : " with the id " + property)
                                             + "; there is nothing to minimise");
             return (budget.isSpent() ? CliExit.INCONCLUSIVE : CliExit.HELD).code();
         }

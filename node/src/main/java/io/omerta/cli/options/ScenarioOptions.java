@@ -176,7 +176,7 @@ public final class ScenarioOptions {
     public void requireOfRun(Scenario recorded) {
         if (!overrides().isEmpty()) {
             throw new InvalidInputException(
-                    "a run is taken as it was; for --set, --with, --seed or --replications give "
+                    "a recorded run cannot be changed; for --set, --with, --seed or --replications give "
                             + file.resolve("scenario.resolved.yaml"));
         }
         if (variant != null) {

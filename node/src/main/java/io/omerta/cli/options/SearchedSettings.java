@@ -35,8 +35,8 @@ public record SearchedSettings(ScenarioOptions scenarioOptions, SearchSpec searc
         for (SearchSpec.Setting setting : search.settings()) {
             if (!setting.values().stream().allMatch(value -> scenarioOptions.takes(setting.key(), value))) {
                 throw new InvalidInputException(scenarioOptions.file() + ": the search cannot vary " + setting.key()
-                        + ": the variant \"" + scenarioOptions.variant() + "\" sets it, and would win;"
-                        + " take it out of the variant or of agents.search.vary");
+                        + ": the variant \"" + scenarioOptions.variant()
+                        + "\" overrides it; remove it from the variant or from agents.search.vary");
             }
         }
     }

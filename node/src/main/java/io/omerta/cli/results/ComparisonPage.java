@@ -39,7 +39,7 @@ record ComparisonPage(Path one, Path two) {
         } catch (IOException e) {
             throw new InvalidInputException(
                     "cannot write into " + folder + ": " + FileTrouble.reason(e)
-                            + "; make room, or choose another folder with --out DIR",
+                            + "; free disk space, or choose another folder with --out DIR",
                     e);
         }
         terminal.out().println("report  " + folder.resolve("index.html"));

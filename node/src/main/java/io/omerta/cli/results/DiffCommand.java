@@ -67,7 +67,7 @@ public final class DiffCommand implements Callable<Integer> {
         if (!changes.isEmpty()) {
             terminal.err()
                     .println(Warnings.note(
-                            run.directory() + " was run again to find the event, and may have done otherwise then: "
+                            run.directory() + " was rerun to find the event, and may differ from its recording: "
                                     + String.join("; ", changes)));
         }
     }

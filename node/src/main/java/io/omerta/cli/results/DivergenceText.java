@@ -17,7 +17,7 @@ final class DivergenceText {
         String variant = divergence.variant().isEmpty() ? "" : " of variant " + divergence.variant();
         terminal.out().println("different: first in replication " + divergence.replication() + variant);
         if (divergence.first() == null && divergence.second() == null) {
-            terminal.out().println("  run again now, both do the same: what was recorded does not come about any more");
+            terminal.out().println("  both are identical when rerun now: the recorded difference cannot be reproduced");
             return;
         }
         for (TracedEvent event : divergence.common()) {
@@ -31,6 +31,6 @@ final class DivergenceText {
     }
 
     private static String text(@Nullable TracedEvent event) {
-        return event == null ? "nothing more happens" : event.text();
+        return event == null ? "no further events" : event.text();
     }
 }

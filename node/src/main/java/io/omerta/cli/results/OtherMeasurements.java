@@ -28,7 +28,7 @@ final class OtherMeasurements {
                 .toList();
         if (!names.isEmpty()) {
             terminal.out()
-                    .println("the events are the same, but not what was measured: "
+                    .println("the events are identical, but these metrics differ: "
                             + String.join(", ", names.subList(0, Math.min(NAMED_MAX, names.size())))
                             + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more" : ""));
         }

@@ -39,7 +39,7 @@ public final class ReplayCommand implements Callable<Integer> {
             names = "--threads",
             paramLabel = "N",
             converter = ThreadCount.class,
-            description = "Replications at once (default: one a core).")
+            description = "Parallel replications (default: one per core).")
     private int threads = Runtime.getRuntime().availableProcessors();
 
     public ReplayCommand(Terminal terminal) {
@@ -61,8 +61,8 @@ public final class ReplayCommand implements Callable<Integer> {
         if (changes.isEmpty()) {
             terminal.out()
                     .println(
-                            "Nothing that the run depends on has changed since it was recorded, and so both must agree:"
-                                    + " the program is not deterministic.");
+                            "No input has changed since the run was recorded, so the traces should match: the program is"
+                                    + " not deterministic.");
         } else {
             terminal.out().println("Since the run was recorded:");
             changes.forEach(change -> terminal.out().println("  " + change));

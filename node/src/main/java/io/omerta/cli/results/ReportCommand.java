@@ -24,7 +24,7 @@ public final class ReportCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "RUN", description = "Directory of the run, such as out/latest.")
     private Path run = Path.of("");
 
-    @Option(names = "--json", description = "Print JSON for programs to read.")
+    @Option(names = "--json", description = "Print machine-readable JSON.")
     private boolean json;
 
     public ReportCommand(Terminal terminal) {
@@ -45,7 +45,7 @@ public final class ReportCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new InvalidInputException(
                     "cannot draw the report of " + run + ": " + FileTrouble.describe(e)
-                            + "; make room, or copy the folder to where it can be written to",
+                            + "; free disk space, or copy the folder to a writable location",
                     e);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);

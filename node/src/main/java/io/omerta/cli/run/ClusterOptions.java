@@ -54,7 +54,7 @@ final class ClusterOptions {
     @Option(
             names = "--image",
             paramLabel = "IMAGE",
-            description = "For Kubernetes: the image that has this program as \"omerta\".")
+            description = "For Kubernetes: a container image with \"omerta\" on its PATH.")
     private String image = "";
 
     @Option(
@@ -148,7 +148,7 @@ final class ClusterOptions {
     void requireEngine() {
         if (shards > 0 && engine == null) {
             throw new InvalidInputException(
-                    "--shards is for a cluster: add --on slurm or --on kubernetes; one part is run here by --shard 1/"
+                    "--shards is for a cluster: add --on slurm or --on kubernetes; to run one shard here, use --shard 1/"
                             + shards);
         }
         if (!sbatch.isEmpty() && engine != Engine.SLURM) {
@@ -157,7 +157,7 @@ final class ClusterOptions {
         if (!(image.isEmpty() && claim.isEmpty() && podMemory.isEmpty() && podTemplate == null)
                 && engine != Engine.KUBERNETES) {
             throw new InvalidInputException(
-                    "--image, --claim, --pod-memory and --pod-template are for --on kubernetes; add that, or leave them out");
+                    "--image, --claim, --pod-memory and --pod-template are for --on kubernetes; add that, or omit them");
         }
     }
 

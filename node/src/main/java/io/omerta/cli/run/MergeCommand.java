@@ -58,7 +58,7 @@ public final class MergeCommand implements Callable<Integer> {
         CommandLine command = program.getSubcommands().get(header.command().get(0));
         if (command == null || !(command.getCommand() instanceof SharedCommand shared)) {
             throw new InvalidInputException(
-                    "parts of \"omerta " + header.command().get(0) + "\" cannot be put together");
+                    "shards of \"omerta " + header.command().get(0) + "\" cannot be merged");
         }
         shared.studyOptions().use(parts);
         List<String> arguments = new ArrayList<>(parts.command());

@@ -50,7 +50,7 @@ public final class PaperCommand implements Callable<Integer> {
             names = "--threads",
             paramLabel = "N",
             converter = ThreadCount.class,
-            description = "Replications at once (default: one a core).")
+            description = "Parallel replications (default: one per core).")
     private int threads = Runtime.getRuntime().availableProcessors();
 
     public PaperCommand(Terminal terminal) {

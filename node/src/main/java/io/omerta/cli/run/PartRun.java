@@ -76,7 +76,7 @@ record PartRun(
                             command,
                             BuildInfo.ofProcess(),
                             progress,
-                            told -> "part " + part + ": " + told,
+                            told -> "shard " + part + ": " + told,
                             cancellation,
                             traces(file)));
         }
@@ -106,16 +106,16 @@ record PartRun(
             return;
         }
         terminal.out()
-                .println("part " + part + ": " + NumberText.count(result.found()) + " of "
+                .println("shard " + part + ": " + NumberText.count(result.found()) + " of "
                         + NumberText.count(result.replications()) + " replications"
                         + (result.before() == 0
                                 ? ""
-                                : ", " + NumberText.count(result.before()) + " of them from before"));
+                                : ", " + NumberText.count(result.before()) + " of them from an earlier run"));
         if (result.complete()) {
             terminal.out().println("file   " + file);
             terminal.out()
                     .println("merge  " + RunCommandLine.of("merge", file.resolveSibling(""))
-                            + "   when all parts are there");
+                            + "   when all shards are complete");
         }
     }
 }

@@ -115,8 +115,7 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
                 return RunOptions.nothing(terminal);
             }
             directory.changedInputs().forEach(file -> terminal.err()
-                    .println("warning: " + file + " was changed while the run went on; the run has used what was in"
-                            + " it before"));
+                    .println("warning: " + file + " changed during the run; the run used its earlier content"));
             Path finished;
             try (ResultWriting writing =
                     new ResultWriting(terminal.err()::println, outcome.traces().size())) {

@@ -30,10 +30,10 @@ final class RunOptions {
             paramLabel = "N",
             converter = ThreadCount.class,
             description =
-                    "Replications at once (default: one a core); fewer where memory is short. Results do not depend on it.")
+                    "Parallel replications (default: one per core, fewer if memory is short). Results do not depend on it.")
     private int threads;
 
-    @Option(names = "--json", description = "Print JSON for programs to read.")
+    @Option(names = "--json", description = "Print machine-readable JSON.")
     private boolean json;
 
     Path out() {

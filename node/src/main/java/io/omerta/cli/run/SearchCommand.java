@@ -202,11 +202,11 @@ public final class SearchCommand implements Callable<Integer> {
             List<String> warnings = new ArrayList<>(violations.warnings(shown));
             warnings.addAll(values.warnings());
             if (unfitCount > 0) {
-                warnings.add(Warnings.note("the values of " + unfitCount + " of the search's tries do not go together;"
-                        + " this says why for the first: " + firstUnfit));
+                warnings.add(Warnings.note("the values of " + unfitCount
+                        + " of the search's tries are incompatible; to see why for the first, run: " + firstUnfit));
             }
             if (cancellation.isCancelled()) {
-                warnings.add(Warnings.note("the search was interrupted; this is the best until then"));
+                warnings.add(Warnings.note("the search was interrupted; this is the best result so far"));
             }
             return warnings;
         }

@@ -116,14 +116,14 @@ final class StudyOptions {
         }
         cluster.requireEngine();
         if (others && shard == null) {
-            throw new InvalidInputException(
-                    OTHERS + " goes on after a part; name that with --shard, such as --shard 1/4");
+            throw new InvalidInputException(OTHERS + " needs a shard to start with; add --shard, such as --shard 1/4");
         }
         if (shard == null && !cluster.isGiven()) {
             return null;
         }
         if (shard != null && cluster.isGiven()) {
-            throw new InvalidInputException("--shard runs a part here, --on lets a cluster run all: give one of them");
+            throw new InvalidInputException(
+                    "--shard runs one shard here, and --on runs all on a cluster: give only one of them");
         }
         Shard part = shard == null ? Shard.WHOLE : Shard.parse(shard);
         StudyHeader header = header(study, part, arguments);
@@ -138,8 +138,8 @@ final class StudyOptions {
         }
         if (expected != null && !String.valueOf(folder.getFileName()).equals(expected)) {
             throw new InvalidInputException(
-                    "this machine has another program or other files than the one that asked for the"
-                            + " part: here it is " + header.program());
+                    "the build or files on this computer differ from those that submitted the shard: here the study is "
+                            + header.program());
         }
         StudyFiles.keep(folder, Path.of(""), study.files());
         PartRun run = new PartRun(terminal, runOptions, study, command, header, folder);
@@ -171,7 +171,7 @@ final class StudyOptions {
         StudyHeader own = header(study, Shard.WHOLE, arguments);
         if (!own.isSameStudy(parts.header())) {
             throw new InvalidInputException(
-                    "the parts cannot be put together any more: what they belong to " + own.difference(parts.header()));
+                    "the shards can no longer be merged: their study " + own.difference(parts.header()));
         }
     }
 
@@ -179,7 +179,7 @@ final class StudyOptions {
     private static void requireSameFiles(SharedStudy study, StudyHeader header) {
         study.inputs().forEach((file, sha256) -> {
             if (!file.matches("[a-z-]+:[^/]+") && !header.inputs().containsValue(sha256)) {
-                throw new InvalidInputException("the shards were run with another content of " + file
+                throw new InvalidInputException("the shards were run with a different version of " + file
                         + "; restore it, or the folder \"files\" beside the shards");
             }
         });

@@ -190,7 +190,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
             }
             if (!points.isEmpty()) {
                 progress.println(points.size() + " of " + sweep.points().size() + " points were not run again: "
-                        + runOptions.out() + " holds their results by this program");
+                        + runOptions.out() + " holds their results from this build");
             }
             Totals now = new SeriesInFolders(runOptions, studyOptions.known(), build, progress)
                     .run(

@@ -22,10 +22,10 @@ public final class ExplainCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "KEY",
-            description = "Dotted key, such as network.overlay; without one, the keys at the top.")
+            description = "Dotted key, such as network.overlay; without one, the top-level keys.")
     private String key = "";
 
-    @Option(names = "--with", paramLabel = "JAR", description = "Include what a jar adds; may be repeated.")
+    @Option(names = "--with", paramLabel = "JAR", description = "Include the keys of a plug-in; may be repeated.")
     private List<String> plugins = new ArrayList<>();
 
     public ExplainCommand(Terminal terminal) {

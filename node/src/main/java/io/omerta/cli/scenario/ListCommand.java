@@ -33,7 +33,7 @@ public final class ListCommand implements Callable<Integer> {
             description = "Folder (default: the built-in scenarios).")
     private Path folder = Path.of("");
 
-    @Option(names = "--json", description = "Print JSON for programs to read.")
+    @Option(names = "--json", description = "Print machine-readable JSON.")
     private boolean json;
 
     public ListCommand(Terminal terminal) {

@@ -25,13 +25,13 @@ public final class NewCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Parameters(index = "0", paramLabel = "model", description = "What to write: a model, the workload of a scenario.")
+    @Parameters(index = "0", paramLabel = "model", description = "What to create: model, a workload for scenarios.")
     private What what = What.MODEL;
 
     @Parameters(
             index = "1",
             paramLabel = "NAME",
-            description = "Its name in scenarios, such as my-protocol; also the folder that is made.")
+            description = "Its name in scenarios, such as my-protocol; also the name of the new folder.")
     private String name = "";
 
     public NewCommand(Terminal terminal) {
@@ -41,8 +41,8 @@ public final class NewCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*")) {
-            throw new InvalidInputException(
-                    "\"" + name + "\" is no name: use lower-case letters, digits and '-', such as my-protocol");
+            throw new InvalidInputException("\"" + name
+                    + "\" is not a valid name: use lower-case letters, digits and '-', such as my-protocol");
         }
         if (ServiceLoader.load(WorkloadKinds.class).stream()
                 .flatMap(each -> each.get().kinds().stream())

@@ -17,7 +17,7 @@ public final class SchemaCommand implements Callable<Integer> {
     @Option(names = "--preset", description = "Print the schema of preset files instead.")
     private boolean preset;
 
-    @Option(names = "--with", paramLabel = "JAR", description = "Include what a jar adds; may be repeated.")
+    @Option(names = "--with", paramLabel = "JAR", description = "Include the keys of a plug-in; may be repeated.")
     private List<String> plugins = new ArrayList<>();
 
     public SchemaCommand(Terminal terminal) {

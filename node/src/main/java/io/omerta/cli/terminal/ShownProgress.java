@@ -48,7 +48,7 @@ public final class ShownProgress implements RunContext.RunProgress {
         AtomicLong inputs = new AtomicLong();
         return () -> {
             long taken = inputs.incrementAndGet();
-            line.update(() -> String.format(Locale.ROOT, "%s%,d inputs taken again", whose, taken));
+            line.update(() -> String.format(Locale.ROOT, "%s%,d inputs replayed", whose, taken));
         };
     }
 

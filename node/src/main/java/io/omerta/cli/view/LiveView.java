@@ -118,7 +118,7 @@ final class LiveView {
                     progress.run();
                 });
         if (result.difference() != null) {
-            line.println(folders.get(node) + " does not repeat itself from there on: " + result.difference());
+            line.println(folders.get(node) + " diverges from its recording here: " + result.difference());
         }
     }
 
@@ -128,7 +128,7 @@ final class LiveView {
         Recording recording = new Recording(
                 new Recording.Stage(
                         folders.size() == 1 ? "A live node" : folders.size() + " live nodes",
-                        folders.get(0).toAbsolutePath().getParent() + ", " + steps.size() + " steps of machines",
+                        folders.get(0).toAbsolutePath().getParent() + ", " + steps.size() + " state machine steps",
                         List.of("nodes"),
                         List.of("nodes"),
                         new int[folders.size()],

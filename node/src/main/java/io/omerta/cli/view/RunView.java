@@ -45,8 +45,8 @@ public record RunView(Path run, String variant, int replication) {
         if (!seen.trace().equals(shown.trace().sha256())) {
             List<String> changes = recorded.changes(BuildInfo.ofProcess());
             seen.recording()
-                    .warn(Warnings.note("this is not what happened in the recorded run, but what happens now: "
-                            + (changes.isEmpty() ? "the run does not repeat itself" : String.join("; ", changes))));
+                    .warn(Warnings.note("this playback differs from the recorded run: "
+                            + (changes.isEmpty() ? "the run is not reproducible" : String.join("; ", changes))));
             terminal.err().println(seen.recording().warning());
         }
         new ViewFile(folder, name).write(seen.recording(), showing);

@@ -23,7 +23,7 @@ record ScenarioView(Scenario scenario, String variant, int replication) {
         Scenario whole = ScenarioLoader.load(file, List.of());
         if (whole.variants().isEmpty()) {
             if (!variant.isEmpty()) {
-                throw new InvalidInputException(file + " has no variants; leave out --variant " + variant);
+                throw new InvalidInputException(file + " has no variants; omit --variant " + variant);
             }
             return new ScenarioView(whole, "", replication);
         }

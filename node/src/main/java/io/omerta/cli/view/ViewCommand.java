@@ -55,15 +55,14 @@ public final class ViewCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "TIME",
             converter = TimeInRun.class,
-            description =
-                    "Begin the page at this time of the run, such as 20min (default: at 0, or as late as is needed for it to"
-                            + " hold the first violation).")
+            description = "Start the page at this simulated time, such as 20min (default: 0, or later if needed to"
+                    + " include the first violation).")
     private @Nullable Long fromNanos;
 
     @Option(
             names = "--trace",
             paramLabel = "FORMAT",
-            description = "Write a time line for another program, too: ${COMPLETION-CANDIDATES} (ui.perfetto.dev).")
+            description = "Also export a timeline: ${COMPLETION-CANDIDATES} (ui.perfetto.dev).")
     private Trace trace;
 
     @Option(
@@ -92,7 +91,7 @@ public final class ViewCommand implements Callable<Integer> {
         if (Files.isRegularFile(counterexample) && counterexample.toString().endsWith(".txt")) {
             refuseChoice("a counterexample");
             if (fromNanos != null) {
-                throw new InvalidInputException("a counterexample is shown whole; leave out --from");
+                throw new InvalidInputException("a counterexample is always shown in full; omit --from");
             }
             CheckCommand.Told told = CheckCommand.told(terminal, counterexample);
             new ViewFile(outOr(counterexample.toAbsolutePath().resolveSibling("")), "counterexample")
@@ -100,7 +99,7 @@ public final class ViewCommand implements Callable<Integer> {
         } else if (Files.isRegularFile(run)) {
             ScenarioView.of(run, variant, replicationOr(0)).write(outOr(USUAL_OUT), showing);
         } else if (LiveView.isOfNodes(run)) {
-            refuseChoice("what live nodes have recorded");
+            refuseChoice("a recording of live nodes");
             Recording recording =
                     LiveView.of(LiveView.nodes(run), NodeIdentityOptions.firstLine(passphraseFile), showing);
             new ViewFile(outOr(run), "recording").write(recording, showing);
@@ -121,7 +120,7 @@ public final class ViewCommand implements Callable<Integer> {
     private void refuseChoice(String shown) {
         if (!variant.isEmpty() || replication != null) {
             throw new InvalidInputException(
-                    shown + " has no variants or replications; leave out --variant and --replication");
+                    shown + " has no variants or replications; omit --variant and --replication");
         }
     }
 
@@ -132,8 +131,8 @@ public final class ViewCommand implements Callable<Integer> {
             terminal.err()
                     .println(run
                             + (RunDirectory.isSummary(run)
-                                    ? " sums up a sweep; its scenario is run as it is written, at none of the points"
-                                    : " is not whole; its scenario is run again from the beginning"));
+                                    ? " summarises a sweep; its base scenario is run, without the values of any point"
+                                    : " is incomplete; its scenario is run again from the beginning"));
             ScenarioView.of(scenario, variant, replicationOr(0)).write(outOr(USUAL_OUT), showing);
         } else {
             new RunView(run, variant, replicationOr(-1)).write(outOr(run), showing);

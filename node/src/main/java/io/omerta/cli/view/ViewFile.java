@@ -26,7 +26,7 @@ record ViewFile(Path directory, String name) {
                     + " on; give --from a time up to " + seconds(recording.lastNanos()) + " s");
         }
         if (recording.leftOut() > 0) {
-            String note = "the page holds the seconds " + seconds(recording.fromNanos()) + " to "
+            String note = "the page covers seconds " + seconds(recording.fromNanos()) + " to "
                     + seconds(recording.endNanos()) + " of " + seconds(recording.lastNanos())
                     + "; \"omerta view --from TIME\" shows another part";
             recording.warn(note);

@@ -131,7 +131,7 @@ class FollowerTest {
         JobState stuck = new JobState(4, List.of("no such image"));
         answers.addAll(List.of(() -> stuck, () -> stuck, this::finished));
         assertTrue(follow(new Instant(parts -> {})));
-        assertEquals(List.of("job job 1 waits: no such image"), notes);
+        assertEquals(List.of("job job 1 is pending: no such image"), notes);
     }
 
     @Test
@@ -141,7 +141,7 @@ class FollowerTest {
         Instant cluster = new Instant(parts -> {});
         assertTrue(follow(cluster));
         assertEquals(1, cluster.submitted.size());
-        assertEquals(List.of("it does not answer\nit is asked again for some minutes"), notes);
+        assertEquals(List.of("it does not answer\nretrying for some minutes"), notes);
     }
 
     @Test
@@ -165,7 +165,7 @@ class FollowerTest {
         answers.addAll(List.of(() -> waiting, () -> waiting, this::finished));
         String message = assertThrows(InvalidInputException.class, () -> follow(cluster, "--image mended"))
                 .getMessage();
-        assertTrue(message.contains("under way with other options: --image typo"), message);
+        assertTrue(message.contains("running with other options: --image typo"), message);
         assertTrue(follow(cluster, "--image typo"));
         assertEquals(1, cluster.submitted.size());
     }
@@ -206,8 +206,8 @@ class FollowerTest {
         Instant cluster = new Instant(parts -> write("1-of-4.part", ""));
         String message =
                 assertThrows(InvalidInputException.class, () -> follow(cluster)).getMessage();
-        assertTrue(message.startsWith("part 2 of 4 was lost 3 times"), message);
-        assertTrue(message.endsWith("may their user write to it?"), message);
+        assertTrue(message.startsWith("shard 2 of 4 was lost 3 times"), message);
+        assertTrue(message.endsWith("can see and write to that folder"), message);
         assertEquals(4, cluster.submitted.size());
     }
 
@@ -219,7 +219,7 @@ class FollowerTest {
         });
         String message =
                 assertThrows(InvalidInputException.class, () -> follow(cluster)).getMessage();
-        assertTrue(message.startsWith("part 3 of 4 failed:\nerror: no room\nthe whole log"), message);
+        assertTrue(message.startsWith("shard 3 of 4 failed:\nerror: no room\nthe whole log"), message);
         assertEquals(1, cluster.submitted.size());
     }
 

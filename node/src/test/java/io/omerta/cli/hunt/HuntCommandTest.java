@@ -66,13 +66,13 @@ class HuntCommandTest {
     void aHuntSaysThatItLeavesTheSwarmOut() {
         run("hunt", PREY + "swarm: {vary: [{key: workload.fanout, values: [2, 3]}]}\n", "--runs=1", "--to={}/f.yaml");
 
-        assertTrue(transcript.err().contains("a hunt draws nothing of the swarm"), transcript.err());
+        assertTrue(transcript.err().contains("the fuzzer ignores \"swarm\""), transcript.err());
     }
 
     @Test
     void whatCannotBeWrittenIsPrintedAndRunsAsAScenario() {
         assertEquals(3, run("minimize", FAILING, "--runs", "2", "--to", "{}/small.yaml/found.yaml"), transcript.err());
-        assertTrue(transcript.err().contains("what was found is printed instead"), transcript.err());
+        assertTrue(transcript.err().contains("the failing scenario is printed instead"), transcript.err());
 
         assertEquals(1, run("run", transcript.out(), "--out", "{}/out"), transcript.err());
     }
@@ -111,7 +111,7 @@ class HuntCommandTest {
                         "{}/found.yaml"),
                 transcript.err());
         assertFalse(transcript.out().contains("nothing was violated"), transcript.out());
-        assertTrue(transcript.err().contains("give a larger --budget"), transcript.err());
+        assertTrue(transcript.err().contains("raise --budget"), transcript.err());
     }
 
     @Test
@@ -120,7 +120,7 @@ class HuntCommandTest {
         assertEquals(0, run("hunt", unfailing, "--runs", "4", "--to", "{}/found.yaml"), transcript.err());
 
         assertTrue(
-                transcript.out().startsWith("small: nothing was violated in 4 runs, which came by "), transcript.out());
+                transcript.out().startsWith("small: nothing was violated in 4 runs, which covered "), transcript.out());
         assertFalse(Files.exists(folder.resolve("found.yaml")));
     }
 
@@ -143,7 +143,7 @@ class HuntCommandTest {
 
         assertEquals(0, run("hunt", storm, "--runs", "20", "--to", "{}/found.yaml"), transcript.err());
 
-        assertTrue(transcript.err().contains(" of 20 runs came to no result"), transcript.err());
+        assertTrue(transcript.err().contains(" of 20 runs did not finish"), transcript.err());
     }
 
     /** Whoever wants to know whether a run of the table is true gives its seed and its settings to {@code omerta run}. */
@@ -199,7 +199,7 @@ class HuntCommandTest {
         assertEquals(texts.get(0), Files.readString(found.resolveSibling("earlier-1-minimal-many.yaml")));
         assertEquals(texts.get(2), Files.readString(found.resolveSibling("earlier-2-minimal-many.yaml")));
         assertFalse(Files.exists(found.resolveSibling("earlier-3-minimal-many.yaml")));
-        assertTrue(transcript.err().contains("held before is kept as " + folder), transcript.err());
+        assertTrue(transcript.err().contains("is saved as " + folder), transcript.err());
     }
 
     @Test
@@ -209,7 +209,7 @@ class HuntCommandTest {
 
         assertTrue(transcript.out().contains("many     quick "), transcript.out());
         assertTrue(transcript.out().contains("none     nothing "), transcript.out());
-        assertTrue(transcript.out().endsWith("1 of 2 variants violate something\n"), transcript.out());
+        assertTrue(transcript.out().endsWith("1 of 2 variants have a violation\n"), transcript.out());
         assertTrue(Files.exists(folder.resolve("found/minimal-many.yaml")));
     }
 
@@ -241,7 +241,7 @@ class HuntCommandTest {
     void aMeanThatOneReplicationOfAFileMissesIsToldAsSuch() {
         assertEquals(1, run("minimize", MIXED, "--runs", "30", "--to", "{}/found.yaml"), transcript.err());
         assertTrue(transcript.err().contains("usual is violated with seed"), transcript.err());
-        assertTrue(transcript.err().contains("may hold of them"), transcript.err());
+        assertTrue(transcript.err().contains("may hold for them"), transcript.err());
     }
 
     @ParameterizedTest
@@ -253,7 +253,7 @@ class HuntCommandTest {
     @Test
     void aBudgetThatIsSpentBeforeAFailureIsInconclusive() {
         assertEquals(2, run("minimize", PREY, "--runs", "1"), transcript.err());
-        assertEquals("no run that fails was found before the budget was spent\n", transcript.out());
+        assertEquals("no failing run was found within the budget\n", transcript.out());
     }
 
     @ParameterizedTest

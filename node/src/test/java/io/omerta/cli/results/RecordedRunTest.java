@@ -208,9 +208,8 @@ class RecordedRunTest {
         assertTrue(
                 transcript
                         .err()
-                        .contains(
-                                first
-                                        + " was run again to find the event, and may have done otherwise then: the file inputs/"),
+                        .contains(first
+                                + " was rerun to find the event, and may differ from its recording: the file inputs/"),
                 transcript.err());
     }
 
@@ -226,7 +225,7 @@ class RecordedRunTest {
 
         run(0, "replay", latest().toString());
         run(3, "run", scenario, "--out", out, "--shard", "1/2");
-        assertTrue(transcript.err().contains("is a pipe, and every part has to read it"), transcript.err());
+        assertTrue(transcript.err().contains("is a pipe, and every shard has to read it"), transcript.err());
     }
 
     private static String pipe(Path file, String text) throws Exception {
@@ -249,7 +248,8 @@ class RecordedRunTest {
         run(3, "view", folder.resolve("out/latest").toString());
 
         assertTrue(
-                transcript.err().contains("it sums up a suite or a sweep; give the folder of one"), transcript.err());
+                transcript.err().contains("it summarises a suite or a sweep; give the folder of one"),
+                transcript.err());
     }
 
     @Test
@@ -270,7 +270,7 @@ class RecordedRunTest {
 
         run(0, "view", latest().toString());
 
-        String warning = "but what happens now: the file inputs/two-towns.yaml has changed";
+        String warning = "differs from the recorded run: the file inputs/two-towns.yaml has changed";
         assertTrue(transcript.err().contains(warning), transcript.err());
         assertTrue(Files.readString(page).contains(warning));
     }
@@ -300,11 +300,11 @@ class RecordedRunTest {
         run(0, "run", scenario().toString(), "--out", out);
         Path first = latest();
         run(0, "replay", first.toString());
-        assertFalse(transcript.out().contains("not what was measured"), transcript.out());
+        assertFalse(transcript.out().contains("these metrics differ"), transcript.out());
         run(0, "run", scenario().toString(), "--set", "warm_up=2 s", "--out", out);
 
         run(0, "diff", first.toString(), latest().toString());
-        assertTrue(transcript.out().contains("the events are the same, but not what was measured: "), transcript.out());
+        assertTrue(transcript.out().contains("the events are identical, but these metrics differ: "), transcript.out());
     }
 
     @Test
@@ -382,8 +382,7 @@ class RecordedRunTest {
                 transcript
                         .err()
                         .matches(
-                                "error: .*1-of-2.part was written by another program \\(5ebfdf4b.*; merge them with it,"
-                                        + " or run all again: omerta run ring.yaml\n"),
+                                "error: .*1-of-2.part was written by another build \\(5ebfdf4b.*; use it, or rerun the study: omerta run ring.yaml\n"),
                 transcript.err());
         assertFalse(Files.exists(folder.resolve("out")));
     }

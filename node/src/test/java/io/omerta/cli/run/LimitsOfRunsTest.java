@@ -28,7 +28,7 @@ class LimitsOfRunsTest {
             economics/double-spend-race | economy.between_regions=400 d | a run has 146 years
             economics/metropolis | economy.money.mint_factor=1e12 | lower economy.money.mint_factor
             economics/metropolis | economy.money={mint_factor: 0, opening_stock: 1e300} | or opening_stock
-            commit/commit | workload.parameters.PATIENCE=0 s | give a length to the timeout or interval that is 0
+            commit/commit | workload.parameters.PATIENCE=0 s | make the zero timeout or interval positive
             version-1/happy-path | workload.parameters.PARTIAL_ATTESTATION_INTERVAL=0 s | time stands still
             protocol/happy-path | workload.age=19676 d | at most 19675 d
             """)

@@ -138,12 +138,12 @@ class MergeCommandTest {
             Path cut = files.sorted().findFirst().orElseThrow();
             cutOff(cut);
             assertEquals(3, omerta("merge", parts.toString(), "--out", out));
-            assertTrue(transcript.err().contains(cut + " is cut off or damaged"), transcript.err());
+            assertTrue(transcript.err().contains(cut + " is truncated or damaged"), transcript.err());
         }
 
         Files.move(parts.resolve("2-of-2.events"), folder.resolve("elsewhere"));
         assertEquals(3, omerta("merge", parts.toString(), "--out", out));
-        assertTrue(transcript.err().contains("folders with events belong beside the files"), transcript.err());
+        assertTrue(transcript.err().contains("folders together with the shard files"), transcript.err());
     }
 
     private static void cutOff(Path file) throws IOException {
@@ -166,9 +166,9 @@ class MergeCommandTest {
         };
 
         assertEquals(3, omerta(merge));
-        assertTrue(transcript.err().contains("--shard 2/2\n" + cut + " is cut off or damaged"), transcript.err());
+        assertTrue(transcript.err().contains("--shard 2/2\n" + cut + " is truncated or damaged"), transcript.err());
         assertEquals(0, omerta("sweep", scenario, "parts", "--shard", "2/2"), transcript.err());
-        assertTrue(transcript.out().contains("4 of 4 replications, 3 of them from before"), transcript.out());
+        assertTrue(transcript.out().contains("4 of 4 replications, 3 of them from an earlier run"), transcript.out());
         assertEquals(0, omerta(merge), transcript.err());
     }
 
@@ -248,7 +248,7 @@ class MergeCommandTest {
                         parts("parts").toString(),
                         "--out",
                         folder.resolve("merged").toString()));
-        assertTrue(transcript.err().contains("those of part 2 of 2"), transcript.err());
+        assertTrue(transcript.err().contains("those of shard 2 of 2"), transcript.err());
         assertTrue(Files.notExists(folder.resolve("merged")));
     }
 

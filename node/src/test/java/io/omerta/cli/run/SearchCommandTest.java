@@ -173,7 +173,7 @@ class SearchCommandTest {
                         + "faults: [{type: crash, at: 1 s, duration: 1 s, nodes: {count: 1}}]\n",
                 0);
 
-        assertTrue(told.contains("of the search's tries do not go together"), told);
+        assertTrue(told.contains("of the search's tries are incompatible"), told);
         assertTrue(told.contains("--set network.nodes=10 --set 'faults[0].nodes.count=15'"), told);
     }
 

@@ -73,7 +73,7 @@ class SeldomObservedTest {
                     objectives: [{minimize: gossip.t90}]
                 """;
         String told = String.join("\n", printed("search", search));
-        assertTrue(told.contains("in 1 of the search's 2 runs, gossip.t90 left out over 5 % of its cases"), told);
+        assertTrue(told.contains("in 1 of the search's 2 runs, gossip.t90 excluded over 5 % of its cases"), told);
         List<String> tries = Files.readAllLines(folder.resolve("out/latest/tries.csv"));
         assertTrue(tries.get(1).startsWith("0,1,held,,false,,"), tries.toString());
         assertTrue(tries.get(2).startsWith("1,1,held,,true,"), tries.toString());
@@ -96,7 +96,7 @@ class SeldomObservedTest {
                 """;
         String told =
                 String.join("\n", printed("sweep", design, "--set", "workload.messages=20", "--replications", "2"));
-        assertTrue(told.contains("gossip.t90 leaves out over 5 % of its cases"), told);
+        assertTrue(told.contains("gossip.t90 excludes over 5 % of its cases"), told);
     }
 
     @Test
@@ -110,6 +110,6 @@ class SeldomObservedTest {
         List<String> lines =
                 printed("sweep", "sweep: {axes: [{key: workload.fanout, values: [2, 8]}], metrics: [gossip.t90]}\n");
         assertTrue(line(lines, "2 ").endsWith(SELDOM), lines.toString());
-        assertTrue(page().contains("At 1 of 2 points it leaves out replications or unfinished cases"));
+        assertTrue(page().contains("At 1 of 2 points it excludes replications or unfinished cases"));
     }
 }

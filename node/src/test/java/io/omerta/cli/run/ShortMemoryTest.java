@@ -35,8 +35,8 @@ class ShortMemoryTest {
         String crowded = said(0, "-Xmx160m", "run", "large.yaml", "--threads", "8");
         String alone = said(0, "-Xmx160m", "run", "large.yaml", "--threads", "1");
 
-        assertTrue(crowded.contains("Warning: memory is too short for 8 replications at once"), crowded);
-        assertFalse(alone.contains("memory is too short"), alone);
+        assertTrue(crowded.contains("Warning: not enough memory for 8 replications at once"), crowded);
+        assertFalse(alone.contains("not enough memory"), alone);
         assertEquals(trace(alone), trace(crowded));
     }
 
@@ -59,7 +59,7 @@ class ShortMemoryTest {
 
         String said = said(2, "-Xmx64m", "hunt", lives, "--runs", "1");
 
-        assertTrue(said.contains("a run has filled the memory"), said);
+        assertTrue(said.contains("a run ran out of memory"), said);
     }
 
     private static String trace(String said) {

@@ -95,7 +95,9 @@ class SlurmTest {
             assertEquals(0, study.waitFor(), text);
             String log = Files.readString(lost.resolveSibling("logs/1.txt"))
                     + Files.readString(lost.resolveSibling("logs/2.txt"));
-            assertTrue(log.matches("(?s).*part 2/2: 40 of 40 replications, [1-9][0-9]* of them from before.*"), log);
+            assertTrue(
+                    log.matches("(?s).*shard 2/2: 40 of 40 replications, [1-9][0-9]* of them from an earlier run.*"),
+                    log);
             sweep(slurm.configuration(), "here");
         }
         assertSameAsHere();

@@ -86,7 +86,7 @@ class SuiteCommandTest {
                         .err()
                         .lines()
                         .filter(line -> line.contains("no effect"))
-                        .map(line -> line.replaceFirst(": what a variant.*", ""))
+                        .map(line -> line.replaceFirst(": the variant.*", ""))
                         .toList());
     }
 

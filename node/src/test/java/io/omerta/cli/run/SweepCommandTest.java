@@ -107,7 +107,7 @@ class SweepCommandTest {
     void aDesignTellsWhereItTakesChanceForAFactor() {
         String idle = SCREENING.replace("workload.fanout, from: 2, to: 12", "network.nodes, from: 60, to: 66");
         assertEquals(0, sweep(idle), transcript.err());
-        assertTrue(transcript.out().contains("chance, which is counted to the factors"), transcript.out());
+        assertTrue(transcript.out().contains("sampling noise, which is attributed to the factors"), transcript.out());
     }
 
     @Test

@@ -148,7 +148,7 @@ class ViewCommandTest {
         assertEquals(
                 6_000_000,
                 head(folder.resolve("small/view-0.html")).get("begin").asLong());
-        assertTrue(transcript.err().contains("the page holds the seconds 6 to "), transcript.err());
+        assertTrue(transcript.err().contains("the page covers seconds 6 to "), transcript.err());
 
         assertEquals(3, omerta("view", scenario, "--from", "1h", "--out", folder.toString()));
         assertTrue(transcript.err().contains("nothing happens from 3600 s on"), transcript.err());
@@ -162,7 +162,7 @@ class ViewCommandTest {
                 SmallScenario.write(folder, "found.yaml", SmallScenario.GOSSIP).toString();
 
         assertEquals(3, omerta("view", scenario, "--variant", "few", "--out", folder.toString()));
-        assertTrue(transcript.err().contains("has no variants; leave out --variant few"), transcript.err());
+        assertTrue(transcript.err().contains("has no variants; omit --variant few"), transcript.err());
         assertEquals(3, omerta("view", scenario, "--replication=-1", "--out", folder.toString()));
         assertTrue(transcript.err().contains("--replication counts from 0"), transcript.err());
     }
@@ -174,7 +174,7 @@ class ViewCommandTest {
 
         assertEquals(0, omerta("view", run.toString(), "--out", folder.toString()), transcript.err());
 
-        assertTrue(transcript.err().contains("is not whole"), transcript.err());
+        assertTrue(transcript.err().contains("is incomplete"), transcript.err());
         assertTrue(Files.exists(folder.resolve("small/view-0.html")));
     }
 

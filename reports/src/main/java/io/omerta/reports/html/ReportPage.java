@@ -257,12 +257,11 @@ public final class ReportPage {
     }
 
     private static final String READING =
-            "Each property held, was violated, or is inconclusive when too little was observed to say. "
-                    + "Estimates are over replications; a ± b is the estimate with the half width of its interval, "
-                    + "and a [b, c] gives both limits where they are not symmetric. "
-                    + "One with (in 2 of 20) is of those replications alone that observed it; "
-                    + "a time with (30 % unfinished) leaves out so many cases, which did not get there. "
-                    + "The same commit, scenario and seed give the same trace hash.";
+            "A property is held, violated, or inconclusive if there were too few observations. Estimates"
+                    + " are over replications: a ± b gives the half-width of the confidence interval, and a [b, c]"
+                    + " its limits if it is asymmetric. (in 2 of 20) means that only 2 replications observed the"
+                    + " metric. (30 % unfinished) means that a time excludes the 30 % of cases that never"
+                    + " finished. The same commit, scenario and seed give the same trace hash.";
 
     private void contents() {
         html.open("nav", "aria-label", "Contents").open("ul").raw("\n");
@@ -326,7 +325,7 @@ public final class ReportPage {
             startSection("table-" + tableAnchors.get(i), table.title());
             boolean folded = table.id().equals(COVERAGE_TABLE);
             if (folded) {
-                html.open("details").element("summary", "What happened in this run, and what never did");
+                html.open("details").element("summary", "Covered and uncovered cases");
             }
             if (answer.tables().contains(i)) {
                 new Tables(html).writeCaption(table);

@@ -23,7 +23,7 @@ final class Reproduction {
     void write() {
         html.open("section", "id", "reproduce", "aria-labelledby", "reproduce-heading");
         html.element("h2", "Reproduce this run", "id", "reproduce-heading").raw("\n");
-        html.element("p", "At the same commit, this command gives the same trace hash on any machine:")
+        html.element("p", "At the same commit, this command gives the same trace hash on any computer:")
                 .raw("\n");
         html.open("pre", "class", "command")
                 .element("code", manifest.replayCommand())
@@ -46,7 +46,7 @@ final class Reproduction {
         code("Seed", Long.toString(manifest.seed()));
         fact(
                 "Replications",
-                manifest.replicationTraces().size() + " ended of " + manifest.replications() + " asked for");
+                manifest.replicationTraces().size() + " completed of " + manifest.replications() + " requested");
         html.element("dt", "Commit").open("dd").element("code", manifest.commit());
         html.text(manifest.dirty() ? ", with uncommitted changes" : "").closeLine();
         fact("Java", manifest.javaVersion());

@@ -114,7 +114,7 @@
           }));
       if (plots.isShare(first))
         buttons.append(
-          tools.toggle("what is missing", false, (on) => {
+          tools.toggle("complement", false, (on) => {
             look.missing = on;
             look.log = on;
             buttons.querySelector("button").setAttribute("aria-pressed", String(on));

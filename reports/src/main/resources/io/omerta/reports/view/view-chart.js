@@ -93,7 +93,7 @@ var sequence = {
         const ends = { x1: x(from), y1: rows.get(from), x2: x(i) - Math.sign(x(i) - x(from)) * 5, y2: y };
         group.append(svg("line", Object.assign({ class: "hit" }, ends)), svg("line", Object.assign({ class: "arrow" }, ends)));
       }
-      // What never reached a machine ends on its way.
+      // What never reached a state machine ends on its way.
       (of.sends.get(i) || [])
         .filter((each) => !of.received.has(each) && !of.mayComeLater(each) && data.sends.to[each] !== s.node[i] && columnOf(data.sends.to[each]) >= 0)
         .forEach((each) => {
@@ -101,7 +101,7 @@ var sequence = {
           const end = x(i) + right * sequence.WIDE * 0.35;
           group.append(svg("line", { class: "lost", x1: x(i), y1: y, x2: end, y2: y + sequence.ROW * 0.6 }));
           const cross = svg("text", { class: "cross", x: end, y: y + sequence.ROW * 0.6 + 4, "text-anchor": "middle" }, "✕");
-          cross.append(svg("title", {}, data.texts[data.sends.name[each]] + " to " + data.nodes[data.sends.to[each]] + " never reached a machine"));
+          cross.append(svg("title", {}, data.texts[data.sends.name[each]] + " to " + data.nodes[data.sends.to[each]] + " never reached a state machine"));
           group.append(cross);
         });
       const bad = /fault|dropped|refused|led to no transition/i.test(data.texts[s.what[i]]);
@@ -126,6 +126,6 @@ var sequence = {
     };
     if (before > 0) names.after(turn(before + " earlier steps", steps[before - 1]));
     if (after > 0) box.append(turn(after + " later steps", steps[before + shown.length]));
-    return steps.length + " steps of " + lines.length + " machines" + (before + after > 0 ? ", " + (before + 1) + " to " + (before + shown.length) + " shown" : "") + (steps.length < of.steps.length ? "; search for a node to see others" : "");
+    return steps.length + " steps of " + lines.length + " state machines" + (before + after > 0 ? ", " + (before + 1) + " to " + (before + shown.length) + " shown" : "") + (steps.length < of.steps.length ? "; search for a node to see others" : "");
   },
 };

@@ -4,7 +4,7 @@ var recording = {
   async open() {
     if (!window["DecompressionStream"] || !window["BigUint64Array"]) {
       const told = document.createElement("p");
-      told.textContent = "This browser is too old to play a recording. The report of the run, index.html beside this page, needs nothing new.";
+      told.textContent = "This browser is too old to play a recording. The report of the run, index.html beside this page, still works.";
       document.body.append(told);
       throw new Error(told.textContent);
     }

@@ -127,7 +127,7 @@ var map = {
     pen.fillStyle = soft;
     pen.font = "12px system-ui";
     if (data.nodes.length <= 12) map.name(pen, data.nodes, layout.spots.map((spot) => [x(spot), y(spot)]));
-    pen.fillText(under.toLocaleString("en") + (under === 1 ? " message" : " messages") + " on the way", 4, height - 6);
+    pen.fillText(under.toLocaleString("en") + (under === 1 ? " message" : " messages") + " in flight", 4, height - 6);
   },
 
   /** Where the names of nodes begin: each to the right of its point, or as little above or below as it takes to cover nothing. */

@@ -164,7 +164,7 @@ recording.open().then((data) => {
   const about = (i) => data.texts[m.kind[i]] + " " + data.nodes[m.from[i]] + " → " + data.nodes[m.to[i]];
   const fate = (i) => (m.dropped[i] < 0 ? "took " + recording.span(m.took[i]) : "dropped: " + data.texts[m.dropped[i]]);
 
-  const uncaused = data.beginsLate ? "Nothing on this page caused it" : "Its sender began by itself";
+  const uncaused = data.beginsLate ? "Nothing on this page caused it" : "Not caused by another message";
 
   /** A message, and hop by hop the way on which its news came; the slowest hop stands out. */
   function message(i) {
@@ -192,9 +192,9 @@ recording.open().then((data) => {
     }
     panel(about(i), [
       element("p", (m.dropped[i] < 0 ? "sent at " : "at ") + recording.time(m.sent[i]) + ", " + fate(i) + ", " + m.size[i].toLocaleString("en") + " bytes"),
-      element("h2", way.length === 1 ? uncaused : "Its way, last hop first: " + way.length + " hops, " + recording.span(whole)),
+      element("h2", way.length === 1 ? uncaused : "Path, last hop first: " + way.length + " hops, " + recording.span(whole)),
       listing(way.map((hop) => link(told(hop), () => message(hop), hop === slowest && way.length > 1 ? "slow" : ""))),
-      element("h2", later.length === 0 ? "Nothing was sent on its arrival" : "What came of it"),
+      element("h2", later.length === 0 ? "Nothing was sent on its arrival" : "Messages it caused"),
       listing(later.map((next) => link(about(next), () => message(next)))),
       element("p", arrived.length.toLocaleString("en") + " messages arrived at " + name(m.to[i]), "soft"),
     ]);
@@ -299,21 +299,21 @@ recording.open().then((data) => {
     const lines = data.texts[s.what[i]].split("\n");
     const guards = lines.findIndex((line) => /^line \d+.* needs$/.test(line));
     const did = guards < 0 ? lines : lines.slice(0, guards);
-    if (did.join("")) parts.push(element("h2", "What it did"), element("pre", did.join("\n")));
-    if (guards >= 0) parts.push(element("h2", "Why it goes no further"), why(lines.slice(guards)));
+    if (did.join("")) parts.push(element("h2", "Actions"), element("pre", did.join("\n")));
+    if (guards >= 0) parts.push(element("h2", "Pending transitions"), why(lines.slice(guards)));
     const said = data.contents[s.received[i]];
-    const unkept = () => element("p", "The page had no room for it; omerta view --from " + Math.floor(s.at[i] / 1e6) + "s shows it.", "soft");
-    if (said || s.sender[i] >= 0) parts.push(element("h2", "What the message said"), said ? element("pre", said) : unkept());
+    const unkept = () => element("p", "Omitted to limit the page's size; omerta view --from " + Math.floor(s.at[i] / 1e6) + "s shows it.", "soft");
+    if (said || s.sender[i] >= 0) parts.push(element("h2", "Message content"), said ? element("pre", said) : unkept());
     if (source >= 0) parts.push(element("h2", "Caused by"), listing([link(recording.time(s.at[source]) + " " + told(source), () => step(source))]));
     const out = sends.get(i) || [];
     if (out.length > 0)
       parts.push(
-        element("h2", "What it sent"),
+        element("h2", "Messages sent"),
         listing(
           out.map((send) => {
             const to = received.get(send);
             const text = data.texts[data.sends.name[send]] + " to " + data.nodes[data.sends.to[send]];
-            return to === undefined ? element("li", text + (mayComeLater(send) ? ": not read before the page ends" : ": not read by a machine")) : link(text, () => step(to));
+            return to === undefined ? element("li", text + (mayComeLater(send) ? ": not read before the page ends" : ": not read by a state machine")) : link(text, () => step(to));
           })
         )
       );
@@ -385,7 +385,7 @@ recording.open().then((data) => {
       if (text.toLowerCase().includes(wanted)) found.push(link(recording.time(s.at[i]) + " " + text, () => step(i)));
     }
     for (let i = 0; i < m.count && found.length < 100; i++) if (data.texts[m.kind[i]].toLowerCase().includes(wanted)) found.push(link(recording.time(m.sent[i]) + " " + about(i), () => message(i)));
-    panel(found.length === 0 ? "Nothing is called “" + wanted + "”" : "Found", [listing(found)]);
+    panel(found.length === 0 ? "No match for “" + wanted + "”" : "Found", [listing(found)]);
   });
 
   // ---- the beginning
@@ -398,7 +398,7 @@ recording.open().then((data) => {
   if (bad) find("what").value = "violation";
   go(bad ? bad.from : starts.length > 0 ? starts[0] : data.begin);
   panel(bad ? bad.text : "Click a node, a message or a step", [
-    element("p", m.count.toLocaleString("en") + " messages, " + s.count.toLocaleString("en") + " steps of machines, " + data.nodes.length.toLocaleString("en") + " nodes."),
+    element("p", m.count.toLocaleString("en") + " messages, " + s.count.toLocaleString("en") + " state machine steps, " + data.nodes.length.toLocaleString("en") + " nodes."),
     element("p", "Select a step or a message to see its cause and its effects.", "soft"),
   ]);
   if (sessions.size > 0 && !(bad && blame(bad))) select(sessions.keys().next().value, -1);

@@ -200,8 +200,8 @@ final class InteractionTest {
                                 + "const matrix = await shown(document.querySelector('.matrix')); say(matrix.querySelectorAll('.u-over').length + ' panels');"
                                 + "const entry = button(matrix, 'ping'); say(entry.getAttribute('aria-pressed'));"
                                 + "entry.click(); say(entry.getAttribute('aria-pressed'));"
-                                + "button(first, 'what is missing').click();"
-                                + "say(button(first, 'what is missing').getAttribute('aria-pressed') + ' ' + button(first, 'log').getAttribute('aria-pressed'));"
+                                + "button(first, 'complement').click();"
+                                + "say(button(first, 'complement').getAttribute('aria-pressed') + ' ' + button(first, 'log').getAttribute('aria-pressed'));"
                                 + "say(first.querySelector('.axis').textContent);"
                                 + "let taken = ''; document.execCommand = () => { taken = document.activeElement.value || document.querySelector('textarea').value; return true; };"
                                 + "button(matrix, 'copy as CSV').click(); say(taken.split(',').slice(0, 2).join(','));",

@@ -180,10 +180,10 @@ final class ViewPageTest {
 
         assertEquals(
                 List.of(
-                        "2000 steps of 2 machines, 551 to 1150 shown",
+                        "2000 steps of 2 state machines, 551 to 1150 shown",
                         "00:00:01.098",
-                        "2000 steps of 2 machines, 100 to 699 shown",
-                        "The page had no room for it; omerta view --from 0s shows it."),
+                        "2000 steps of 2 state machines, 100 to 699 shown",
+                        "Omitted to limit the page's size; omerta view --from 0s shows it."),
                 Browser.said(seen));
     }
 

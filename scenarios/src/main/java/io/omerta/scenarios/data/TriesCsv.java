@@ -73,7 +73,7 @@ public final class TriesCsv implements Closeable {
                 ? failure.getReason()
                 : e.getMessage();
         return new InvalidInputException(
-                "cannot write " + file + ": " + reason + "; make room, or choose another folder", e);
+                "cannot write " + file + ": " + reason + "; free disk space, or choose another folder", e);
     }
 
     @Override

@@ -113,7 +113,7 @@ public record Trial(List<Violation> violated, long events, String trace, long en
             outcome = ScenarioRun.run(scenario, context);
         } catch (FailedRun | OutOfMemoryError failure) {
             if (HeapWatch.lacksMemory(failure)) {
-                throw new InconclusiveRun("a run has filled the memory; " + HeapWatch.remedy(), failure);
+                throw new InconclusiveRun("a run ran out of memory; " + HeapWatch.remedy(), failure);
             }
             if (executed.get() > mostEvents) {
                 return null;
@@ -121,11 +121,7 @@ public record Trial(List<Violation> violated, long events, String trace, long en
             String what =
                     String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
             return new Trial(
-                    List.of(new Violation(FAILURE, "every run comes to its end", what)),
-                    executed.get(),
-                    "",
-                    0,
-                    Coverage.NONE);
+                    List.of(new Violation(FAILURE, "every run completes", what)), executed.get(), "", 0, Coverage.NONE);
         } catch (InconclusiveRun nothing) {
             return null;
         }

@@ -38,14 +38,15 @@ final class AgentsSchema {
     private static final Key<NodeSelector> NODES = Key.required(
             "nodes",
             SelectorSchema.NODES,
-            "Nodes that they own, each one. Of two agents for one node, the first has it.");
-    private static final Key<Mind> DECIDES = Key.required("decides", MindKinds.UNION, "How they decide.");
+            "The nodes that these agents control, one agent per node. If two entries select a node, the"
+                    + " first applies.");
+    private static final Key<Mind> DECIDES = Key.required("decides", MindKinds.UNION, "Their decision policy.");
 
     private static final Key<List<String>> ACTIONS = Key.withDefault(
             "actions",
             new ListSchema<>("actions", TextSchema.reference(Names.Kind.ACTION, "initiate_lock"), 0, 100),
             "[]",
-            "Commands that they may give their nodes; none stands for all that the nodes take.");
+            "Commands that they may give their nodes; empty means all.");
     private static final Key<List<String>> ANSWERS = Key.withDefault(
             "answers",
             new ListSchema<>("questions", TextSchema.reference(Names.Kind.QUESTION, "balance_at"), 0, 100),
@@ -53,18 +54,15 @@ final class AgentsSchema {
             "Queries of their state machines that the agents answer, truthfully or not. The node answers the"
                     + " others. Properties exclude a node whose agent answers.");
     private static final Key<Long> SPEND_AT_MOST = Key.optional(
-            "spend_at_most",
-            QuantitySchema.moneyAtLeast(0),
-            "any amount",
-            "What all locks of one agent together may ask for.");
-    private static final Key<Long> LOCK_AT_MOST = Key.optional(
-            "lock_at_most", QuantitySchema.moneyAtLeast(0), "any amount", "What a single lock may ask for.");
+            "spend_at_most", QuantitySchema.moneyAtLeast(0), "any amount", "Limit on the total of one agent's locks.");
+    private static final Key<Long> LOCK_AT_MOST =
+            Key.optional("lock_at_most", QuantitySchema.moneyAtLeast(0), "any amount", "Limit on a single lock.");
     private static final Key<Boolean> ENFORCED = Key.withDefault(
             "enforced",
             new BooleanSchema(),
             "true",
-            "Whether anything keeps them to it. False is for controls: then they may do all, and the property"
-                    + " agent-authority finds out what they had no right to.");
+            "Whether the limits are enforced. False is a control: any action is allowed, and the"
+                    + " property agent-authority reports the unauthorised ones.");
     private static final Key<Authority> MAY = Key.withDefault(
             "may",
             ObjectSchema.of(
@@ -80,11 +78,11 @@ final class AgentsSchema {
             "Limits on their actions under any policy. The property agent-authority checks them.");
 
     private static final Key<Long> FIRST =
-            Key.withDefault("first", QuantitySchema.durationAtLeast(0), "0 s", "When they are first asked.");
+            Key.withDefault("first", QuantitySchema.durationAtLeast(0), "0 s", "Time of the first turn.");
     private static final Key<Long> EVERY =
             Key.withDefault("every", QuantitySchema.durationAtLeast(1), "1 min", "Time between two turns.");
     private static final Key<Long> COUNT =
-            Key.withDefault("count", new IntegerSchema(0, 1_000_000), "10", "How many turns there are.");
+            Key.withDefault("count", new IntegerSchema(0, 1_000_000), "10", "Number of turns.");
     private static final Key<AgentSpec.Turns> TURNS = Key.withDefault(
             "turns",
             ObjectSchema.of(
@@ -101,7 +99,7 @@ final class AgentsSchema {
             "thinking_time",
             QuantitySchema.durationAtLeast(0),
             "0 s",
-            "Virtual time that a decision takes; how long a model really takes changes nothing.");
+            "Virtual time per decision, independent of a model's real latency.");
     private static final Key<Fallback> FALLBACK = Key.withDefault(
             "fallback",
             ChoiceSchema.of(Fallback.class),
@@ -113,13 +111,12 @@ final class AgentsSchema {
             "departures",
             new ListSchema<>("departures", DepartureSchema.UNION, 0, 20),
             "[]",
-            "What their nodes do with messages in place of sending them; each sees what the one before it leaves. Such a node"
-                    + " does not count in properties.");
+            "Protocol deviations, applied in order to outgoing messages. Properties exclude such nodes.");
     private static final Key<String> COALITION = Key.optional(
             "coalition",
             NAMED,
             "no coalition",
-            "Agents of one coalition know what all of them know, whatever the protocol keeps apart.");
+            "Agents in one coalition share all their knowledge, outside the protocol.");
 
     private static final Key<List<AgentSpec>> MEMBERS = Key.withDefault(
             "members",
@@ -132,19 +129,18 @@ final class AgentsSchema {
                     0,
                     100),
             "[]",
-            "Who decides for which nodes.");
+            "The agents and the nodes that they control.");
     private static final Key<Conversations.Rules> CONVERSATIONS = Key.withDefault(
             "conversations",
             ConversationsSchema.RULES,
             "{}",
-            "Where the answers of language models come from, for agents that ask some.");
+            "Where language model responses come from: live calls or a cassette.");
 
     private static final Key<SearchSpec> SEARCH = Key.optional(
             "search",
             SearchSchema.SEARCH,
             "no search",
-            "What \"omerta search\" varies to find the best or worst that can happen, in any scenario. A run takes no"
-                    + " notice of it.");
+            "The settings and objectives for \"omerta search\", in any scenario. \"omerta run\" ignores them.");
 
     static final SchemaNode<AgentsSpec> ROOT = ObjectSchema.of(
                     "agents", List.of(MEMBERS, CONVERSATIONS, SEARCH), AgentsSchema::bind)
@@ -190,7 +186,7 @@ final class AgentsSchema {
         if (asks && records && rules.cassette().isEmpty()) {
             fields.problem(
                     CONVERSATIONS,
-                    "agents that ask a language model have no cassette",
+                    "agents that use a language model have no cassette",
                     "add \"conversations: {cassette: FILE.jsonl}\", and record it with mode: record");
         }
     }

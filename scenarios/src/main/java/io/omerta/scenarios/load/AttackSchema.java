@@ -32,28 +32,28 @@ final class AttackSchema {
             new EitherSchema<List<String>>(List.of(
                     new Form<>(Shape.TEXT, DEFENCE_NAME.map(List::of)),
                     new Form<>(Shape.LIST, new ListSchema<>("names of defences", DEFENCE_NAME, 1, 20)))),
-            "The defence that is off in it, or several.");
+            "The defence or defences that it disables.");
 
     private static final Key<String> ID = Key.required(
             "id",
-            new TextSchema("a name of the catalogue", "[A-Z][A-Za-z0-9-]{0,19}", "A9", null),
+            new TextSchema("an attack id", "[A-Z][A-Za-z0-9-]{0,19}", "A9", null),
             "Name of the attack; a suite shows its results under it.");
-    private static final Key<String> ATTACKER =
-            Key.required("attacker", TextSchema.free("text", "one witness of five"), "Who attacks, with which means.");
+    private static final Key<String> ATTACKER = Key.required(
+            "attacker", TextSchema.free("text", "one witness of five"), "The attacker and its capabilities.");
     private static final Key<String> IDEA =
-            Key.required("idea", TextSchema.free("text", "It votes five times."), "How the attack goes.");
+            Key.required("idea", TextSchema.free("text", "It votes five times."), "How the attack works.");
     private static final Key<String> DEFENCE = Key.required(
             "defence", TextSchema.free("text", "Votes count by signer."), "What stops the attack, and why.");
     private static final Key<List<Claim>> HAPPENED = Key.required(
             "happened",
             claims(),
-            "What must hold of every variant, controls too, for the attack to have taken place. If it does not, the"
-                    + " result is inconclusive, whatever else holds.");
+            "Conditions that show that the attack took place, in every variant including controls. If"
+                    + " one fails, the result is inconclusive.");
     private static final Key<List<Claim>> RESISTED = Key.required(
             "resisted",
             claims(),
-            "What must hold of every variant that is no control. In each control at least one must be violated: else"
-                    + " nothing shows that the check can fail.");
+            "Conditions that must hold in every defended variant. Each control must violate at least"
+                    + " one, to show that the check can fail.");
     private static final Key<List<Control>> CONTROLS = Key.withDefault(
             "controls",
             new ListSchema<>(
@@ -70,16 +70,14 @@ final class AttackSchema {
             "measures",
             new MapSchema<>(Names.Kind.MEASURE, "return", ExpectationSchema.METRIC_NAME),
             "none",
-            "Metrics that a suite shows of all attacks side by side. It draws those named \"return\", what the attacker"
-                    + " gains, and \"detection\", the time until the attack is proved; a fall of \"break_even\" is a"
-                    + " regression.");
+            "Metrics that a suite compares across attacks. It charts \"return\" (the attacker's gain)"
+                    + " and \"detection\" (time until the attack is proved). A fall in \"break_even\" is a regression.");
 
     private static final Key<String> RETIRED = Key.withDefault(
             "retired",
             TextSchema.free("text", "Nothing is drawn any more."),
             "\"\"",
-            "Why the attack does not apply any more. A suite of all attacks then leaves it out, and lists it with this"
-                    + " reason; \"--only\" still runs it.");
+            "Why the attack no longer applies. A suite skips it and lists this reason; \"--only\" still runs it.");
 
     static final SchemaNode<Attack> ROOT = ObjectSchema.of(
                     "an attack",

@@ -27,7 +27,7 @@ final class ComparisonSchema {
             "metrics",
             new ListSchema<>("metrics", ExpectationSchema.METRIC_NAME, 0, 1000),
             "[]",
-            "The metrics that are compared; none for all of them. Every metric makes the table's claims weaker.");
+            "The metrics to compare; empty means all. Each extra metric reduces the power of the adjusted tests.");
 
     static final SchemaNode<Draft> DRAFT = ObjectSchema.of(
             "a comparison", List.of(TO, METRICS), fields -> new Draft(fields.find(TO), fields.get(METRICS)));

@@ -32,68 +32,71 @@ final class DepartureSchema {
             "spares_fellows",
             new BooleanSchema(),
             "false",
-            "Whether messages to members of the own coalition are left alone.");
+            "Whether messages to members of the same coalition are exempt.");
     private static final Key<Boolean> TO_HALF = Key.withDefault(
             "to_half",
             new BooleanSchema(),
             "false",
-            "Whether only messages to peers of odd number are meant: selective gossip, with \"messages: [GOSSIP]\".");
-    private static final Key<Long> BY =
-            Key.required("by", QuantitySchema.durationAtLeast(1), "How much later they are sent.");
+            "Whether only messages to odd-numbered peers are affected: selective gossip, with \"messages: [GOSSIP]\".");
+    private static final Key<Long> BY = Key.required("by", QuantitySchema.durationAtLeast(1), "The added delay.");
     private static final Key<Long> COPIES =
-            Key.withDefault("copies", new IntegerSchema(2, 1000), "10", "How often each is sent.");
+            Key.withDefault("copies", new IntegerSchema(2, 1000), "10", "Copies of each message.");
 
-    private static final Key<Long> IDENTITIES = Key.withDefault(
-            "identities", new IntegerSchema(1, 1000), "20", "How many identities they have beside their own.");
+    private static final Key<Long> IDENTITIES =
+            Key.withDefault("identities", new IntegerSchema(1, 1000), "20", "Number of additional identities.");
     private static final Key<Long> EVERY =
             Key.required("every", QuantitySchema.durationAtLeast(1), "How long they keep an identity.");
     private static final Key<String> FIELD = Key.required(
             "field",
             new TextSchema("the path of a field", "[a-z_]+(\\.[a-z_]+)*", "result.votes", null),
-            "Which field of them, by its path; within a list its first element is meant.");
+            "Path of the field to alter. In a list, the first element is used.");
     private static final Key<Twist> TWIST = Key.withDefault(
             "twist",
             ChoiceSchema.of(Twist.class),
             "another",
-            "What becomes of it: another value; nothing, which is 0, false or an empty list; a list that is shorter by one;"
-                    + " one whose first element is repeated in place of the last; much more of a number; or the genuine statement"
-                    + " that such a field had in another session, carried over.");
+            "How it is altered: to another value; to nothing (0, false or an empty list); to a list"
+                    + " shorter by one; to a list whose first element replaces the last; to a much larger number;"
+                    + " or to the field's genuine value from another session.");
 
     static final SchemaNode<Departure> UNION = UnionSchema.of(
-            "a departure from the protocol",
+            "a protocol deviation",
             "type",
             List.of(
-                    kind("withhold", "They are not sent.", List.of(), fields -> new Departure.Withhold(select(fields))),
+                    kind(
+                            "withhold",
+                            "Messages are dropped.",
+                            List.of(),
+                            fields -> new Departure.Withhold(select(fields))),
                     kind(
                             "delay",
-                            "They are sent late.",
+                            "Messages are sent late.",
                             List.of(BY),
                             fields -> new Departure.Delay(select(fields), fields.get(BY))),
                     kind(
                             "replay",
-                            "With each of them an old one is sent.",
+                            "An old message is replayed with each new one.",
                             List.of(),
                             fields -> new Departure.Replay(select(fields))),
                     kind(
                             "flood",
-                            "Each is sent many times.",
+                            "Each message is sent many times.",
                             List.of(COPIES),
                             fields -> new Departure.Flood(
                                     select(fields), fields.get(COPIES).intValue())),
                     kind(
                             "forge",
-                            "They bear a signature that is not the sender's.",
+                            "Messages carry a forged signature.",
                             List.of(),
                             fields -> new Departure.Forge(select(fields))),
                     kind(
                             "alter",
-                            "They say something else, and are signed as if that were meant.",
+                            "Messages are altered and then validly signed.",
                             List.of(FIELD, TWIST),
                             fields -> new Departure.Alter(select(fields), fields.get(FIELD), fields.get(TWIST))),
                     new Kind<Departure>(
                             "multiply",
-                            "They have many identities, which came to be when the run began and own nothing: a Sybil"
-                                    + " factory. Each lock that they ask for is asked for by the next one.",
+                            "A Sybil attack: the node has many identities without money, created when the run starts,"
+                                    + " and uses the next one for each lock.",
                             ObjectSchema.of(
                                     "a Sybil factory",
                                     List.of(IDENTITIES),
@@ -101,21 +104,20 @@ final class DepartureSchema {
                                             fields.get(IDENTITIES).intValue()))),
                     new Kind<Departure>(
                             "whitewash",
-                            "They leave their identity, with all that is held against it, and go on under a new one that"
-                                    + " owns nothing.",
+                            "The node abandons its identity and reputation for a new identity without money.",
                             ObjectSchema.of(
                                     "whitewashing",
                                     List.of(EVERY),
                                     fields -> new Departure.Whitewash(fields.get(EVERY)))),
                     new Kind<Departure>(
                             "equivocate",
-                            "As a witness, they tell half of the peers that there are funds, and the other half that there are"
-                                    + " none.",
+                            "As a witness, the node reports sufficient funds to half of the peers and insufficient funds"
+                                    + " to the rest.",
                             ObjectSchema.of("an equivocation", List.of(), fields -> new Departure.Equivocate())),
                     new Kind<Departure>(
                             "fork",
-                            "As a consumer, they keep two chains, one for every other lock, and tell each half of the peers"
-                                    + " of one of them.",
+                            "As a consumer, the node alternates its locks between two chains, and shows one to each half"
+                                    + " of the peers.",
                             ObjectSchema.of("a fork", List.of(), fields -> new Departure.Fork()))));
 
     private DepartureSchema() {}

@@ -140,12 +140,12 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
         for (String key :
                 Stream.concat(varied.stream(), omit.stream()).distinct().toList()) {
             if (OF_THE_RUN.stream().anyMatch(outer -> DottedKeys.isWithin(key, outer))) {
-                idle.add("what the swarm draws for " + key + " has no effect: that holds for all replications together;"
-                        + " give each value a variant");
+                idle.add("swarm testing of " + key
+                        + " has no effect: the key applies to all replications together; use a variant for each value");
             } else if (omit.contains(key)
                     && whole.length(key) == 0
                     && varied.stream().noneMatch(outer -> DottedKeys.isWithin(key, outer))) {
-                idle.add("the swarm has nothing to leave out of " + key + ": that list is empty");
+                idle.add("swarm.omit has nothing to omit from " + key + ": the list is empty");
             }
         }
         return idle;
@@ -190,7 +190,7 @@ record DrawnScenarios(ScenarioDraft whole, List<String> omit, List<Sweep.Axis> v
             return scenario == null ? draft.loadAs("drawn") : scenario;
         } catch (InvalidInputException why) {
             throw new InvalidInputException(
-                    "what the swarm draws for seed " + seed + " does not go together: "
+                    "the swarm settings drawn for seed " + seed + " are incompatible: "
                             + String.join("; ", choices(seed)) + "\n" + why.getMessage()
                             + "\nchange swarm.vary or swarm.omit so that this cannot be drawn",
                     why);

@@ -72,30 +72,30 @@ final class ExpectationSchema {
                     new Margin(fields.find(ABSOLUTE_LEVEL), fields.isGiven(ABSOLUTE_LEVEL) ? null : tolerance(fields)));
 
     private static final Key<String> ID = Key.optional(
-            "id", TextSchema.key("a machine name", "coverage-is-high"), "its place in the list", "Name in reports.");
-    private static final Key<String> METRIC = Key.required("metric", METRIC_NAME, "The metric it is about.");
+            "id", TextSchema.key("an identifier", "coverage-is-high"), "its position in the list", "Name in reports.");
+    private static final Key<String> METRIC = Key.required("metric", METRIC_NAME, "The metric to check.");
     private static final Key<String> VARIANT = Key.optional(
             "variant",
             TextSchema.reference(Names.Kind.VARIANT, "fanout-4"),
             "every variant",
-            "The variant it is about.");
+            "The variant to which it applies.");
     private static final Key<Over> OVER = Key.withDefault(
             "over",
             ChoiceSchema.of(Over.class),
             "mean",
-            "What it is about: the mean over replications; every replication; any one of them; the interval of the mean,"
-                    + " whose one-sided bounds must hold, or not, for a verdict; or the rate of replications of which it"
-                    + " is true.");
+            "What is checked. mean: the mean over replications. every, any: all replications, or at"
+                    + " least one. interval: the one-sided confidence bounds of the mean. rate: the share of"
+                    + " replications in which the condition holds.");
     private static final Key<Level> AT_LEAST = Key.optional(
             "at_least",
             LevelSchema.in(Range.ANY),
             "no lower bound",
-            "Smallest value that holds: a number in the metric's unit, or with a unit of its own.");
+            "Lower bound: a number in the metric's unit, or a quantity with a unit.");
     private static final Key<Level> AT_MOST = Key.optional(
             "at_most",
             LevelSchema.in(Range.ANY),
             "no upper bound",
-            "Largest value that holds: a number in the metric's unit, or with a unit of its own.");
+            "Upper bound: a number in the metric's unit, or a quantity with a unit.");
     /** What a metric should equal, as written: a level, or another metric. */
     private record Equal(@Nullable Level level, @Nullable String metric) {}
 
@@ -114,22 +114,22 @@ final class ExpectationSchema {
             "no target",
             "The value to equal within the tolerance: a number, a quantity with its unit, or the name of another metric.");
     private static final Key<Margin> TOLERANCE =
-            Key.optional("tolerance", MARGIN, "no target", "Largest difference from equals that still holds.");
+            Key.optional("tolerance", MARGIN, "no target", "Largest allowed difference from equals.");
 
     private static final Key<Double> IN_AT_LEAST = Key.optional(
             "in_at_least",
             ProbabilitySchema.share(),
             "no lower limit",
-            "With \"over: rate\": the smallest share of replications of which it must be true.");
+            "With \"over: rate\": the smallest share of replications in which the condition must hold.");
     private static final Key<Double> IN_AT_MOST = Key.optional(
             "in_at_most",
             ProbabilitySchema.share(),
             "no upper limit",
-            "With \"over: rate\": the largest share of replications of which it may be true.");
+            "With \"over: rate\": the largest share of replications in which the condition may hold.");
 
-    private static final Key<Double> UNFINISHED_AT_MOST = unfinishedKey(
-            "Of a time until something: the share of its cases that may be left out because they did not get there. With"
-                    + " more, a verdict that they could change is inconclusive.");
+    private static final Key<Double> UNFINISHED_AT_MOST =
+            unfinishedKey("For a time-to-event metric: the share of cases that may be unfinished (censored). Above it,"
+                    + " a verdict that they could change is inconclusive.");
 
     /** What is said of a metric. */
     private static final List<Key<?>> STATEMENT =
@@ -140,12 +140,12 @@ final class ExpectationSchema {
             .checking(fields -> check(fields, METRIC));
 
     private static final Key<String> CLAIMED_METRIC =
-            Key.optional(METRIC.name(), METRIC_NAME, "required, but for a property", "The metric it is about.");
+            Key.optional(METRIC.name(), METRIC_NAME, "required without a property", "The metric to check.");
     private static final Key<String> PROPERTY = Key.optional(
             "property",
             TextSchema.key("the id of a property", "one-result"),
             "a statement about a metric",
-            "A property that every run is checked for, and that must not be violated.");
+            "A checked property that must not be violated.");
 
     /** A statement about an attack: an expectation of every variant, or a property of runs. */
     static final SchemaNode<Claim> CLAIM = ObjectSchema.<Claim>of(
@@ -215,8 +215,7 @@ final class ExpectationSchema {
         if (LevelSchema.common(levels(fields)) == null) {
             fields.problem(
                     metric,
-                    fields.reading().label()
-                            + " gives some values with a unit and some without, or units that do not go" + " together",
+                    fields.reading().label() + " mixes values with and without units, or has incompatible units",
                     "give all of them in units of one kind");
         }
         Margin margin = fields.find(TOLERANCE);
@@ -230,13 +229,13 @@ final class ExpectationSchema {
         if (fields.find(OVER) == Over.RATE && !limited) {
             fields.problem(
                     OVER,
-                    fields.reading().label() + " does not say of how many replications it is to be true",
+                    fields.reading().label() + " has no limit on the share of replications",
                     "add \"in_at_most: 0.01\" or \"in_at_least: 0.95\", for example");
         }
         if (fields.find(OVER) != Over.RATE && limited) {
             fields.problem(
                     fields.isGiven(IN_AT_LEAST) ? IN_AT_LEAST : IN_AT_MOST,
-                    fields.reading().label() + " limits a rate of replications but is about something else",
+                    fields.reading().label() + " limits a share of replications, but does not check a rate",
                     "add \"over: rate\"");
         }
         Double atLeast = fields.find(IN_AT_LEAST);

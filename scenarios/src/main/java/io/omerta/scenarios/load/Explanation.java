@@ -103,7 +103,7 @@ final class Explanation {
         text.append("  type:    ").append(type.summary()).append('\n');
         String absence = key.defaultNode() == null ? " (nothing to write)" : "";
         text.append("  default: ")
-                .append(key.isRequired() ? "none, it must be given" : key.defaultText() + absence)
+                .append(key.isRequired() ? "none, required" : key.defaultText() + absence)
                 .append('\n');
         text.append("  example: ")
                 .append(key.name())
@@ -111,7 +111,7 @@ final class Explanation {
                 .append(type.example())
                 .append('\n');
         String below = below(type, extensions);
-        return below.isEmpty() ? text.toString() : text + "  below it:\n" + below;
+        return below.isEmpty() ? text.toString() : text + "  subkeys:\n" + below;
     }
 
     /** One line for each key or kind below a declaration. */

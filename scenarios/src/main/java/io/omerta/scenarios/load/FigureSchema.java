@@ -20,23 +20,23 @@ import java.util.Set;
 /** Declares published figures. */
 final class FigureSchema {
     private static final Key<String> ID = Key.optional(
-            "id", TextSchema.key("a machine name", "baseline-gini"), "its place in the list", "Name in reports.");
+            "id", TextSchema.key("an identifier", "baseline-gini"), "its position in the list", "Name in reports.");
     private static final Key<String> LABEL = Key.optional(
             "label",
             TextSchema.free("text", "Final Gini coefficient of trust"),
             "the id",
-            "What the figure is, in the words of the publication.");
+            "Description of the figure, as published.");
     private static final Key<String> VARIANT = Key.optional(
             "variant",
             TextSchema.reference(Names.Kind.VARIANT, "fanout-4"),
             "every variant",
-            "The variant it is about.");
+            "The variant to which it applies.");
     private static final Key<String> LESS = Key.optional(
             "less",
             TextSchema.reference(Names.Kind.VARIANT, "without-policy"),
-            "the figure is no difference",
-            "A variant that is subtracted from it, replication by replication: the figure is what differs between two"
-                    + " settings.");
+            "nothing is subtracted",
+            "A variant to subtract, replication by replication, if the figure is a difference between"
+                    + " two settings.");
     private static final Key<String> METRIC =
             Key.required("metric", ExpectationSchema.METRIC_NAME, "The metric that measures it.");
     private static final Key<Double> PUBLISHED =
@@ -49,7 +49,7 @@ final class FigureSchema {
             "verdict",
             ChoiceSchema.of(Classification.class),
             "confirmed",
-            "How it is expected to come out: confirmed; arithmetic, if it is the same in every replication; or"
+            "The expected outcome: confirmed; arithmetic, if it is the same in every replication; or"
                     + " contradicted, if the whole interval of the mean is beyond the tolerance.");
 
     private static final SchemaNode<PublishedFigure> ONE = ObjectSchema.of(
@@ -77,7 +77,7 @@ final class FigureSchema {
             fields.problem(
                     LESS,
                     "a difference is between two variants",
-                    "add \"variant\" with the name of another than \"" + less + "\"");
+                    "add \"variant\" with a name other than \"" + less + "\"");
         }
     }
 

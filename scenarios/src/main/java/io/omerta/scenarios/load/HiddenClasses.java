@@ -52,7 +52,7 @@ final class HiddenClasses {
             Owned first = seen.computeIfAbsent(name, any -> own);
             if (!first.sha256().equals(own.sha256())) {
                 throw new InvalidInputException("the class " + name + " of " + plugin + " would not run, as "
-                        + first.plugin() + " has another of that name; rename it, or leave out one of the two");
+                        + first.plugin() + " has another of that name; rename it, or remove one of the two");
             }
         }
     }

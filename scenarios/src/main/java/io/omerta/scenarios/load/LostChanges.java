@@ -80,14 +80,14 @@ public final class LostChanges {
     /** The sentence for a key that some variants set themselves. */
     public static String ofVariants(String key, List<String> variants) {
         return "the value given for " + key + " has no effect in " + String.join(", ", variants)
-                + ": what a variant sets wins; change that, in variants[N].set";
+                + ": the variant overrides it; change variants[N].set";
     }
 
     /** A sentence for each that a point of the sweep has taken away. */
     public List<String> sentencesOfSweep() {
         return lostInSweep.stream()
                 .map(key -> "the value given for " + key
-                        + " has no effect in the sweep: what a point sets wins; change that, in sweep")
+                        + " has no effect in the sweep: each point overrides it; change it under sweep")
                 .toList();
     }
 }

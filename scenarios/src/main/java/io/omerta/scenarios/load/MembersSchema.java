@@ -109,7 +109,7 @@ final class MembersSchema {
                         || joins.stream()
                                 .anyMatch(
                                         join -> join.nodes() instanceof NodeSelector.All && join.inviter() == null))) {
-            fields.problem(JOINS, "all nodes join, and none is there to invite them", "add \"founders: [node_0]\"");
+            fields.problem(JOINS, "all nodes join later, so none can invite them", "add \"founders: [node_0]\"");
         }
         ids(founders).stream()
                 .filter(byId::containsKey)

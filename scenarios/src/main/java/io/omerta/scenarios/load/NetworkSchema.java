@@ -58,9 +58,9 @@ final class NetworkSchema {
     private static final Key<String> ID =
             Key.required("id", TextSchema.key("a node id", "alice"), "Name of the node, unique.");
     private static final Key<String> REGION =
-            Key.required("region", TextSchema.reference(Names.Kind.REGION, "europe"), "Where it is.");
+            Key.required("region", TextSchema.reference(Names.Kind.REGION, "europe"), "Its region.");
     private static final Key<String> CONNECTION =
-            Key.required("connection", TextSchema.reference(Names.Kind.CONNECTION, "cable"), "How it is attached.");
+            Key.required("connection", TextSchema.reference(Names.Kind.CONNECTION, "cable"), "Its connection type.");
     private static final SchemaNode<NodePlacement> MEMBER = ObjectSchema.of(
                     "a node",
                     List.of(ID, REGION, CONNECTION),
@@ -79,15 +79,15 @@ final class NetworkSchema {
     private static final Key<Long> DELAY = Key.optional(
             "delay",
             QuantitySchema.durationAtLeast(0),
-            "the law's",
+            "the distribution's",
             "A fixed propagation delay, instead of the distribution.");
     private static final Key<Double> PATH_LOSS = Key.optional(
             "loss",
             ProbabilitySchema.probability(),
             "the connections'",
             "Loss probability, instead of the connections'.");
-    private static final Key<Boolean> SYMMETRIC =
-            Key.withDefault("symmetric", new BooleanSchema(), "true", "Whether the way back is the same.");
+    private static final Key<Boolean> SYMMETRIC = Key.withDefault(
+            "symmetric", new BooleanSchema(), "true", "Whether it also applies in the reverse direction.");
 
     private record Path(
             String from, String to, @Nullable Long delay, @Nullable Double loss, boolean symmetric, Span span) {}
@@ -105,7 +105,7 @@ final class NetworkSchema {
             .checking(fields -> {
                 String from = fields.find(FROM);
                 if (from != null && from.equals(fields.find(TO))) {
-                    fields.problem(TO, "a path leads from a node to another one", "");
+                    fields.problem(TO, "a path needs two different nodes", "");
                 }
                 if (!fields.isGiven(DELAY) && !fields.isGiven(PATH_LOSS)) {
                     fields.problem(FROM, fields.reading().label() + " changes nothing", "add delay or loss");
@@ -118,7 +118,7 @@ final class NetworkSchema {
                             new Form<>(
                                     Shape.TEXT,
                                     TextSchema.free(
-                                                    "the name of a shipped preset or the path of a preset file",
+                                                    "the name of a built-in preset or the path of a preset file",
                                                     "omerta")
                                             .<NetworkPreset>refine((name, node, reading) ->
                                                     PresetLoader.load(name, node.span(), reading))
@@ -149,13 +149,14 @@ final class NetworkSchema {
                                     .<Nodes>refine(
                                             (word, node, reading) -> NetworkNodes.measured(node.span(), reading))),
                     new Form<>(Shape.TEXT, ChoiceSchema.of("overlay", NetworkNodes.OF_OVERLAY)))),
-            "How many nodes, named node_0, node_1 ...; or each node with id, region and connection; or the word measured"
-                    + " for each measured host or vertex of the topology once, by its name; or the word overlay for the nodes of the overlay's file.");
+            "The number of nodes, named node_0, node_1 ...; or a list with id, region and connection; or"
+                    + " measured, for one node per measured host or topology vertex; or overlay, for the nodes of"
+                    + " the overlay file.");
     private static final Key<Assignment> ASSIGNMENT = Key.optional(
             "assignment",
             ChoiceSchema.of(Assignment.class),
             "the preset's",
-            "How shares become nodes: exact quotas, or each node drawn independently.");
+            "How nodes are assigned from shares: by exact quotas, or independently at random.");
     private static final Key<Map<String, Double>> REGIONS = Key.optional(
             "regions",
             Shares.byName(Names.Kind.REGION, "europe"),
@@ -170,11 +171,11 @@ final class NetworkSchema {
             "contention",
             ChoiceSchema.of(Contention.class),
             "none",
-            "Whether simultaneous messages have each link to themselves (none) or queue for it (queues).");
+            "Whether concurrent messages each get a link's full bandwidth (none) or queue for it (queues).");
     private static final Key<Boolean> LOSS = Key.withDefault(
             "loss", ChoiceSchema.of("on", true, "off", false), "on", "Whether connections lose messages.");
-    private static final Key<DelayLaw> DELAY_LAW =
-            Key.optional("delay_law", DelayLawKinds.UNION, "the preset's", "How delays spread around their means.");
+    private static final Key<DelayLaw> DELAY_LAW = Key.optional(
+            "delay_law", DelayLawKinds.UNION, "the preset's", "Distribution of delays around their means.");
 
     private static final Key<List<PairLawSchema.Draft>> PAIRS =
             Key.optional("pairs", PairLawSchema.LIST, "none", "Pairs of regions with their own delay distribution.");
@@ -182,15 +183,15 @@ final class NetworkSchema {
             "groups",
             new MapSchema<>(null, "servers", SelectorSchema.NODES).refine(NetworkSchema::defineGroups),
             "none",
-            "Nodes by a name, which other keys take as {group: NAME}. A group that is drawn consists of the same nodes"
-                    + " wherever it is named.");
+            "Named groups of nodes, which other keys select with {group: NAME}. A random group has the"
+                    + " same members wherever it is used.");
     private static final Key<OverlayRule> OVERLAY =
-            Key.withDefault("overlay", OverlayKinds.UNION, "{type: complete}", "Who is linked to whom.");
+            Key.withDefault("overlay", OverlayKinds.UNION, "{type: complete}", "The graph of neighbours.");
     private static final Key<List<Path>> LINKS = Key.withDefault(
             "links",
             new ListSchema<>("paths", PATH, 0, NodePopulation.MOST_NODES),
             "[]",
-            "Exceptions for the paths between single nodes.");
+            "Overrides for paths between individual nodes.");
 
     static final ObjectSchema<NetworkModel> ROOT = ObjectSchema.of(
                     "a network",
@@ -246,7 +247,7 @@ final class NetworkSchema {
         groups.forEach((name, selector) -> {
             reading.names().define(Names.Kind.GROUP, name, node.span());
             if (selector instanceof NodeSelector.InGroup) {
-                reading.problem(node.span(), "the group " + name + " cannot be made of another one", "");
+                reading.problem(node.span(), "the group " + name + " cannot refer to another group", "");
             }
         });
         return groups;

@@ -67,7 +67,7 @@ final class PluginClasses {
         }
         return registers
                 ? ""
-                : "names no class that adds anything: it needs a file " + SERVICES + WorkloadKinds.class.getName()
-                        + " or another of that kind, with the name of the class";
+                : "registers no extension: it needs a service file such as " + SERVICES + WorkloadKinds.class.getName()
+                        + " that names the class";
     }
 }

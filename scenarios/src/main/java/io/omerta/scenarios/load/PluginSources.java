@@ -57,7 +57,7 @@ final class PluginSources {
     static Path compile(Path path) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
-            throw new InvalidInputException("this Java cannot compile; use a JDK, or give a jar");
+            throw new InvalidInputException("this Java runtime has no compiler; use a JDK, or give a jar");
         }
         try {
             Path classes = TemporaryFolder.create();
@@ -129,7 +129,7 @@ final class PluginSources {
                 }
             }
         } catch (ClassNotFoundException | LinkageError e) {
-            throw new InvalidInputException("cannot load what was compiled: " + e, e);
+            throw new InvalidInputException("cannot load the compiled classes: " + e, e);
         }
     }
 }

@@ -28,9 +28,8 @@ import java.util.Objects;
 /** Declares preset files. */
 final class PresetSchema {
     private static final Key<String> KEY =
-            Key.required("key", TextSchema.key("a machine name", "europe"), "Machine name, unique in its list.");
-    private static final Key<String> NAME =
-            Key.required("name", TextSchema.free("a name", "Europe"), "Name for people.");
+            Key.required("key", TextSchema.key("an identifier", "europe"), "Identifier, unique in its list.");
+    private static final Key<String> NAME = Key.required("name", TextSchema.free("a name", "Europe"), "Display name.");
     private static final Key<Double> SHARE =
             Key.required("share", ProbabilitySchema.share(), "Fraction of all nodes; the shares of a list sum to 1.");
     private static final Key<Long> UPLOAD = Key.optional(
@@ -43,7 +42,7 @@ final class PresetSchema {
             "loss",
             ProbabilitySchema.probability(),
             "0",
-            "Probability that this end loses a message; a path loses with the larger of its ends.");
+            "Probability that this end loses a message; a path uses the larger value of its two ends.");
 
     private static final SchemaNode<Region> REGION = ObjectSchema.of(
                     "a region",
@@ -85,21 +84,21 @@ final class PresetSchema {
             "Mean one-way propagation delay between regions.");
 
     private static final Key<String> PRESET_NAME =
-            Key.required("name", TextSchema.key("a machine name", "my-network"), "Machine name of the preset.");
+            Key.required("name", TextSchema.key("an identifier", "my-network"), "Identifier of the preset.");
     private static final Key<String> TITLE =
             Key.required("title", TextSchema.free("text", "My network"), "A one-line title.");
     private static final Key<String> SOURCE =
-            Key.required("source", TextSchema.free("text", "measured in 2024"), "Where the figures come from.");
+            Key.required("source", TextSchema.free("text", "measured in 2024"), "Source of the data.");
     private static final Key<List<Region>> REGIONS =
-            Key.required("regions", new ListSchema<>("regions", REGION, 1, 1000), "Where nodes are.");
+            Key.required("regions", new ListSchema<>("regions", REGION, 1, 1000), "The regions that nodes are in.");
     private static final Key<DelayLaw> DELAY_LAW =
-            Key.required("delay_law", DelayLawKinds.UNION, "How delays spread around their means.");
+            Key.required("delay_law", DelayLawKinds.UNION, "Distribution of delays around their means.");
     private static final Key<Assignment> ASSIGNMENT = Key.required(
             "assignment",
             ChoiceSchema.of(Assignment.class),
-            "How shares become nodes: exact quotas, or each node drawn independently.");
+            "How nodes are assigned from shares: by exact quotas, or independently at random.");
     private static final Key<List<AccessType>> CONNECTIONS = Key.required(
-            "connections", new ListSchema<>("connections", CONNECTION, 1, 1000), "How nodes are attached.");
+            "connections", new ListSchema<>("connections", CONNECTION, 1, 1000), "The connection types of nodes.");
     private static final Key<List<Double>> DEGREE_DISTRIBUTION = Key.optional(
             "degree_distribution",
             Shares.ofCounts(),

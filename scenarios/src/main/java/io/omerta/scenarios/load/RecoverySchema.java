@@ -27,14 +27,14 @@ final class RecoverySchema {
             "after",
             QuantitySchema.durationAtLeast(0),
             "1 min",
-            "How long after the last fault it is asked: nodes that come back have to catch up.");
+            "Time after the last fault for nodes to catch up, before liveness is checked.");
     private static final Key<Long> SESSIONS = Key.withDefault(
             "sessions",
             new IntegerSchema(0, 1_000_000),
             "10",
-            "Sessions that begin then, beside those that the workload begins anyway.");
+            "Extra sessions that start then, in addition to the workload's.");
     private static final Key<Long> INTERVAL =
-            Key.withDefault("interval", QuantitySchema.durationAtLeast(1), "5 s", "Time between two of them.");
+            Key.withDefault("interval", QuantitySchema.durationAtLeast(1), "5 s", "Time between their starts.");
 
     static final SchemaNode<Draft> SCHEMA = ObjectSchema.of(
             "a recovery",

@@ -35,14 +35,14 @@ final class ReplicationsSchema {
     private static final Key<Long> AT_MOST = Key.required(
             "at_most",
             new IntegerSchema(SequentialStopping.SAFE_START, MOST),
-            "Replications after which it is enough, however imprecise.");
+            "Maximum number of replications, even if the precision is not reached.");
     private static final Key<Double> HALF_WIDTH = Key.withDefault(
             "half_width",
             new NumberSchema(Range.above(0)),
             "0.05",
-            "Half width of the mean's interval to be reached, as a fraction of the mean.");
+            "Target half-width of the confidence interval, as a fraction of the mean.");
     private static final Key<String> METRIC =
-            Key.required("metric", ExpectationSchema.METRIC_NAME, "The metric whose mean it is.");
+            Key.required("metric", ExpectationSchema.METRIC_NAME, "The metric whose precision is checked.");
 
     private static final SchemaNode<Count> PRECISION = ObjectSchema.of(
                     "a precision", List.of(AT_LEAST, AT_MOST, HALF_WIDTH, METRIC), ReplicationsSchema::precision)

@@ -204,7 +204,7 @@ public final class ScenarioLoader {
                     .forEach(change -> found.add(
                             change.span(),
                             change.key() + " would have no effect: each replication draws " + drawn,
-                            "change its values in swarm.vary, or take it out there"));
+                            "change its values in swarm.vary, or remove it there"));
         }
     }
 

@@ -64,8 +64,8 @@ final class ScenarioSchema {
             "set",
             new AnySchema(),
             "{}",
-            "Dotted keys with their new values, such as workload.fanout: 4 or faults[0].at: 5 s. A new type or law"
-                    + " replaces the whole object that it stands in.");
+            "Dotted keys with their new values, such as workload.fanout: 4 or faults[0].at: 5 s. A new"
+                    + " type or law replaces its whole enclosing object.");
     private static final Key<List<String>> NOTES = Key.withDefault(
             "notes",
             new ListSchema<>("texts", TextSchema.free("text", "Delays are one-way."), 0, 100),
@@ -75,14 +75,14 @@ final class ScenarioSchema {
             "lead",
             new ListSchema<>("names", TextSchema.free("name of a metric or chart", "gossip.coverage"), 0, 10),
             "[]",
-            "The metrics and charts that answer the scenario's question, most important first: the report begins with"
-                    + " them. Without any, it begins with what is expected and what differs most.");
+            "The metrics and charts that lead the report, most important first. By default: those with"
+                    + " expectations, and those that differ most.");
 
     private static final Key<List<ChartRecipe>> CHARTS = Key.withDefault(
             "charts",
             new ListSchema<>("charts", ChartKinds.UNION, 0, 20),
             "[]",
-            "Further charts of what is measured; in a sweep, the report of each point has them.");
+            "Additional charts of metrics. In a sweep they appear in each point's report.");
 
     private static final Key<Long> SCHEMA_VERSION = Key.required(
             "schema_version",
@@ -101,7 +101,7 @@ final class ScenarioSchema {
     static final Key<List<String>> PLUGINS = Key.optional(
             "plugins",
             new ListSchema<>("paths of jars", TextSchema.free("a path", "my-model.jar"), 0, 100),
-            "what comes with the program",
+            "built-in types only",
             "Jars or Java sources, relative to the scenario, that add workloads, delay distributions, overlays,"
                     + " faults, economic studies or agent policies.");
 
@@ -119,37 +119,37 @@ final class ScenarioSchema {
             "confidence",
             new ProbabilitySchema("a level", new Range(0, false, 1, false)),
             "0.95",
-            "Level of the intervals over replications.");
+            "Confidence level of intervals over replications.");
     private static final Key<Long> DURATION = Key.optional(
             "duration",
             QuantitySchema.durationAtLeast(1),
-            "until nothing is left to do",
+            "until no events remain",
             "Virtual time after which a replication stops.");
     private static final Key<Long> WARM_UP = Key.withDefault(
             "warm_up",
             QuantitySchema.durationAtLeast(0),
             "0 s",
-            "Virtual time before which observations are left out of the statistics: of the network, and of a workload or study that has a warm-up. A run warns if it has none.");
+            "Virtual time before which observations are excluded from network statistics, and from workloads and studies that support a warm-up. Others give a warning.");
     private static final Key<QueueKind> KERNEL = Key.withDefault(
             "kernel",
             ObjectSchema.of("kernel options", List.of(QUEUE), fields -> fields.get(QUEUE)),
             "{}",
-            "How the simulation is carried out.");
+            "Options of the simulation kernel.");
     private static final Key<NetworkModel> NETWORK = Key.optional(
-            "network", NetworkSchema.ROOT, "required, but for an economy", "The nodes and how messages travel.");
+            "network", NetworkSchema.ROOT, "required without an economy", "The nodes and how messages travel.");
     static final Key<WorkloadSpec> WORKLOAD =
-            Key.optional("workload", WorkloadKinds.UNION, "required, but for an economy", "What the nodes do.");
+            Key.optional("workload", WorkloadKinds.UNION, "required without an economy", "What the nodes do.");
     private static final Key<EconomicStudy> ECONOMY = Key.optional(
             "economy",
             StudyKinds.UNION,
-            "a scenario about nodes",
-            "Identities that trade, day by day, in place of nodes that exchange messages.");
+            "a network scenario",
+            "An economic study, in place of a network and workload.");
     private static final Key<List<Fault>> FAULTS = Key.withDefault(
-            "faults", new ListSchema<>("faults", FaultKinds.UNION, 0, 10_000), "[]", "What goes wrong, and when.");
+            "faults", new ListSchema<>("faults", FaultKinds.UNION, 0, 10_000), "[]", "Failures to inject.");
     private static final Key<RecoverySchema.Draft> RECOVERY = Key.optional(
             "then",
             RecoverySchema.SCHEMA,
-            "nothing more is asked",
+            "no liveness phase",
             "The liveness phase: after the last fault, every session between honest nodes must finish (property"
                     + " progress). Other properties apply throughout.");
     static final Key<AgentsSpec> AGENTS = Key.optional(
@@ -157,20 +157,20 @@ final class ScenarioSchema {
             AgentsSchema.ROOT,
             "no agents",
             "Node owners that decide by rules, scripts, utility or a language model.");
-    private static final Key<List<Expectation>> EXPECT =
-            Key.withDefault("expect", ExpectationSchema.LIST, "[]", "What the results are checked against.");
+    private static final Key<List<Expectation>> EXPECT = Key.withDefault(
+            "expect", ExpectationSchema.LIST, "[]", "Expectations that the results are checked against.");
     private static final Key<Attack> ATTACK = Key.optional(
             "attack",
             AttackSchema.ROOT,
             "no attack",
             "The attack that the scenario carries out: whether it took place, and whether it was resisted.");
     private static final Key<List<PublishedFigure>> FIGURES =
-            Key.withDefault("figures", FigureSchema.LIST, "[]", "Published figures that the results are put beside.");
+            Key.withDefault("figures", FigureSchema.LIST, "[]", "Published figures to compare the results with.");
     private static final Key<ComparisonSchema.Draft> COMPARE = Key.optional(
             "compare",
             ComparisonSchema.DRAFT,
             "no comparison",
-            "How variants are compared: by their differences, replication by replication under the same seeds.");
+            "Paired comparison of variants, replication by replication with the same seeds.");
     private static final Key<List<VariantDraft>> VARIANTS = Key.withDefault(
             "variants",
             new ListSchema<>(
@@ -191,8 +191,8 @@ final class ScenarioSchema {
             Variant.ALONE_KEY,
             VARIANT_NAME_TEXT,
             "a whole scenario",
-            "The variant of another scenario that this one is, with its changes made: expectations, figures and controls of"
-                    + " other variants are left out. A run with --variant writes it into its scenario.resolved.yaml.");
+            "Marks this scenario as one resolved variant of another, so expectations, figures and"
+                    + " controls of other variants are skipped. A run with --variant writes it to scenario.resolved.yaml.");
     static final String SWEEP_KEY = "sweep";
 
     private static final Key<SweepSchema.Draft> SWEEP = Key.optional(
@@ -205,7 +205,7 @@ final class ScenarioSchema {
     private static final Key<SwarmSchema.Draft> SWARM = Key.optional(
             SWARM_KEY,
             SwarmSchema.SCHEMA,
-            "all replications run the same",
+            "no swarm testing",
             "Swarm testing: the faults, Byzantine nodes and values that each replication draws at random.");
     private static final Key<ReportOptions> REPORT = Key.withDefault(
             "report",
@@ -275,7 +275,7 @@ final class ScenarioSchema {
     private static void checkVariants(Fields fields) {
         List<VariantDraft> variants = fields.find(VARIANTS);
         if (fields.find(SWEEP) != null && variants != null && !variants.isEmpty()) {
-            fields.problem(SWEEP, "\"sweep\" does not go with variants", "remove one of the two");
+            fields.problem(SWEEP, "\"sweep\" cannot be combined with variants", "remove one of the two");
         }
         if (fields.find(AS_VARIANT) != null && variants != null && !variants.isEmpty()) {
             fields.problem(AS_VARIANT, "one variant cannot have variants", "remove one of the two");
@@ -316,8 +316,7 @@ final class ScenarioSchema {
                 if (faults.get(i).neverRests()) {
                     fields.problem(
                             FAULTS,
-                            "faults[" + i
-                                    + "] goes on for ever, and this workload ends only when nothing happens any more",
+                            "faults[" + i + "] never ends, and this workload runs until no events remain",
                             "give the fault or the scenario a duration");
                 }
             }
@@ -342,17 +341,16 @@ final class ScenarioSchema {
             return;
         }
         if (!(workload instanceof SessionsSpec)) {
-            fields.problem(
-                    RECOVERY, "only sessions can be asked to come to their end", "choose the workload \"sessions\"");
+            fields.problem(RECOVERY, "a liveness phase needs sessions", "choose the workload \"sessions\"");
             return;
         }
         if (faults.stream().anyMatch(fault -> fault.duration() == Fault.FOREVER)) {
-            fields.problem(RECOVERY, "a fault lasts for ever, so that nothing comes after it", "give it a duration");
+            fields.problem(RECOVERY, "a fault never ends, so the liveness phase cannot start", "give it a duration");
             return;
         }
         Long duration = fields.find(DURATION);
         if (duration != null && recovery.after(faults).healedNanos() >= duration) {
-            fields.problem(RECOVERY, "the run ends before that", "let it last longer");
+            fields.problem(RECOVERY, "the run ends before the liveness phase", "increase the duration");
         }
     }
 

@@ -33,7 +33,7 @@ final class SearchSchema {
     private static final Key<List<String>> VALUES = Key.required(
             "values",
             new ListSchema<>("values", VALUE, 2, 1000),
-            "The values that it may take, as YAML. The first is the one it keeps if no other is better.");
+            "Candidate values, as YAML. The first is kept unless another is better.");
     private static final Key<Long> PLAYER = Key.withDefault(
             "player",
             new IntegerSchema(1, 10),
@@ -52,15 +52,14 @@ final class SearchSchema {
                                     fields.get(PLAYER).intValue() - 1)),
                     1,
                     100),
-            "What varies.");
+            "The settings to vary.");
 
     private static final Key<String> MAXIMIZE =
-            Key.optional("maximize", ExpectationSchema.METRIC_NAME, "minimize", "The metric of which more is better.");
+            Key.optional("maximize", ExpectationSchema.METRIC_NAME, "minimize", "The metric to maximise.");
     private static final Key<String> MINIMIZE =
-            Key.optional("minimize", ExpectationSchema.METRIC_NAME, "maximize", "The metric of which less is better.");
+            Key.optional("minimize", ExpectationSchema.METRIC_NAME, "maximize", "The metric to minimise.");
     private static final Key<Double> UNFINISHED_AT_MOST = ExpectationSchema.unfinishedKey(
-            "Of a time that is to be short: the share of its cases that may be left out because they did not get there. A try"
-                    + " with more is ranked last.");
+            "When minimising a time: the share of cases that may be unfinished. A run with more is ranked last.");
     private static final SchemaNode<Objective> OBJECTIVE = ObjectSchema.of(
                     "an objective", List.of(MAXIMIZE, MINIMIZE, UNFINISHED_AT_MOST), SearchSchema::objective)
             .withAlternatives(List.of(
@@ -69,13 +68,14 @@ final class SearchSchema {
     private static final Key<List<Objective>> OBJECTIVES = Key.required(
             "objectives",
             new ListSchema<>("objectives", OBJECTIVE, 1, 10),
-            "What is searched for: one, or for best-response one for each player.");
+            "The objective, or for best-response one per player.");
     private static final Key<SearchMethod> METHOD = Key.withDefault(
             "method",
             ChoiceSchema.of(SearchMethod.class),
             "evolution",
-            "bandit: few points with much noise, tried again and again; cross-entropy or evolution: many settings;"
-                    + " best-response: several players, until none wants to change; climbing: few runs, near the scenario as it is.");
+            "bandit: for a few noisy points, sampled repeatedly. cross-entropy, evolution: for many"
+                    + " settings. best-response: for several players, until none gains by changing. climbing: a"
+                    + " local search with few runs.");
     private static final Key<Long> RUNS = Key.withDefault(
             "runs", new IntegerSchema(1, 1_000_000), "100", "Budget: runs of the scenario with all its replications.");
 
@@ -112,7 +112,7 @@ final class SearchSchema {
         } else if (adviser != null && fields.find(METHOD) == SearchMethod.BEST_RESPONSE) {
             fields.problem(
                     ADVISER,
-                    "an adviser serves one objective, so it does not go with best-response",
+                    "an adviser serves one objective, so it cannot be combined with best-response",
                     "remove one of the two");
         }
         List<Setting> settings = fields.find(VARY);
@@ -125,8 +125,8 @@ final class SearchSchema {
             if (setting.player() >= objectives.size()) {
                 fields.problem(
                         VARY,
-                        "\"" + setting.key() + "\" is of player " + (setting.player() + 1) + ", but there are only "
-                                + objectives.size() + " objectives",
+                        "\"" + setting.key() + "\" belongs to player " + (setting.player() + 1)
+                                + ", but there are only " + objectives.size() + " objectives",
                         "");
             }
             if (keys.contains(setting.key())) {
@@ -135,7 +135,7 @@ final class SearchSchema {
             keys.add(setting.key());
         }
         if (objectives.size() > 1 && fields.find(METHOD) != SearchMethod.BEST_RESPONSE) {
-            fields.problem(OBJECTIVES, "only one objective goes with this method", "choose best-response");
+            fields.problem(OBJECTIVES, "this method takes only one objective", "choose best-response");
         }
     }
 }

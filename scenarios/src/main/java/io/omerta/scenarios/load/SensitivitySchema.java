@@ -83,7 +83,7 @@ final class SensitivitySchema {
             "spacing",
             ChoiceSchema.of(Spacing.class),
             "linear",
-            "Whether its values are spread evenly, or their logarithms.");
+            "Whether values are spaced linearly or logarithmically.");
     private static final Key<Boolean> WHOLE =
             Key.withDefault("whole", new BooleanSchema(), "false", "Whether it takes whole numbers only.");
     private static final Key<String> UNIT = Key.optional(
@@ -97,8 +97,8 @@ final class SensitivitySchema {
             "method",
             ChoiceSchema.of(Method.class),
             "every combination of the axes",
-            "How to find out which settings matter: morris screens them with few points, sobol tells which share of the"
-                    + " variance each causes.");
+            "Method of sensitivity analysis: morris screens factors with few points; sobol estimates"
+                    + " each factor's share of the variance.");
     static final Key<List<Placed>> FACTORS = Key.optional(
             "factors",
             new ListSchema<>("factors", FACTOR, 1, 200),
@@ -108,7 +108,7 @@ final class SensitivitySchema {
             "trajectories",
             new IntegerSchema(2, 10_000),
             "10 with morris",
-            "How often the method morris moves each factor; each trajectory has a point more than there are factors.");
+            "Number of Morris trajectories. Each needs one point per factor, plus one.");
     static final Key<Long> LEVELS = Key.optional(
             "levels",
             new IntegerSchema(2, 100).refine((levels, node, reading) -> {
@@ -118,13 +118,12 @@ final class SensitivitySchema {
                 return levels;
             }),
             "4 with morris",
-            "How many values the method morris gives each factor.");
+            "Number of Morris levels per factor.");
     static final Key<Long> ROWS = Key.optional(
             "rows",
             new IntegerSchema(2, 100_000),
             "256 with sobol",
-            "Size of the samples of the method sobol, best a power of two; each row has two points more than there are"
-                    + " factors.");
+            "Sobol sample size, ideally a power of two. Each row needs one point per factor, plus two.");
 
     private SensitivitySchema() {}
 
@@ -163,8 +162,7 @@ final class SensitivitySchema {
         }
         List<String> shown = sweep.find(metrics);
         if (shown != null && shown.isEmpty()) {
-            sweep.problem(
-                    metrics, "a sweep with a method needs the metrics that it is about", "add \"metrics: [...]\"");
+            sweep.problem(metrics, "a sensitivity analysis needs a list of metrics", "add \"metrics: [...]\"");
         }
         refuse(sweep, method == Method.SOBOL ? List.of(TRAJECTORIES, LEVELS) : List.of(ROWS), method);
         List<Placed> factors = sweep.find(FACTORS);
@@ -179,7 +177,7 @@ final class SensitivitySchema {
             }
         }
         if (draft(sweep).size() > MOST_POINTS) {
-            sweep.problem(FACTORS, "the sweep has more than " + MOST_POINTS + " points", "take fewer factors or rows");
+            sweep.problem(FACTORS, "the sweep has more than " + MOST_POINTS + " points", "use fewer factors or rows");
         }
     }
 
@@ -188,7 +186,7 @@ final class SensitivitySchema {
             if (sweep.isGiven(key)) {
                 sweep.problem(
                         key,
-                        "\"" + key.name() + "\" means nothing to the method "
+                        "\"" + key.name() + "\" does not apply to the method "
                                 + (method == Method.SOBOL ? "sobol" : "morris"),
                         "remove it");
             }

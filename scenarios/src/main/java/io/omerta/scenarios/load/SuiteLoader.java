@@ -26,7 +26,7 @@ public final class SuiteLoader {
     private static final String SUITE_KEY = "suite";
 
     private static final Key<Long> SCHEMA_VERSION =
-            Key.required("schema_version", new IntegerSchema(1, 1), "Version of this language.");
+            Key.required("schema_version", new IntegerSchema(1, 1), "Version of the file format.");
     private static final Key<String> NAME = Key.required(
             ScenarioSchema.NAME_KEY,
             new TextSchema("a name of lower-case letters, digits and '-'", ScenarioSchema.NAME_PATTERN, "all", null),

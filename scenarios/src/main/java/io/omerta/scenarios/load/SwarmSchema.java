@@ -37,12 +37,12 @@ final class SwarmSchema {
             "omit",
             new ListSchema<>("dotted keys of lists", TextSchema.free("a dotted key", "faults"), 0, 100),
             "[]",
-            "Lists of which every element, such as a fault, is there in half of the replications.");
+            "Lists whose elements, such as faults, are each omitted from half of the replications.");
     private static final Key<List<Sweep.Axis>> VARY = Key.withDefault(
             "vary",
             new ListSchema<>("settings", SweepSchema.AXIS, 0, 100),
             "[]",
-            "Settings of which each replication takes one value.");
+            "Settings for which each replication draws one value.");
 
     static final SchemaNode<Draft> SCHEMA = ObjectSchema.of(
                     "a swarm",

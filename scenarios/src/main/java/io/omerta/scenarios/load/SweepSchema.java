@@ -114,14 +114,14 @@ final class SweepSchema {
     private static final Key<Level> TO =
             Key.optional("to", LevelSchema.in(Range.ANY), "values", "The last of evenly spaced values.");
     private static final Key<Long> STEPS =
-            Key.optional("steps", new IntegerSchema(2, 1000), "values", "How many evenly spaced values there are.");
+            Key.optional("steps", new IntegerSchema(2, 1000), "values", "Number of evenly spaced values.");
 
     private static final Key<Scale> SCALE = Key.optional(
             "scale",
             ChoiceSchema.of(Scale.class),
             "linear",
-            "How evenly spaced values lie: linear, with equal differences; log, with equal ratios, rounded to three"
-                    + " digits.");
+            "Spacing of the values: linear, with equal differences; log, with equal ratios, rounded to"
+                    + " three digits.");
     private static final Key<Map<String, List<Value>>> WITH = Key.optional(
             "with",
             new MapSchema<>(null, "workload.interval", new ListSchema<>("values", VALUE, 1, 1000)),
@@ -136,12 +136,12 @@ final class SweepSchema {
             "axes",
             new ListSchema<>("axes", AXIS, 1, 10),
             "needed without a method",
-            "What varies; every combination of values is a point.");
+            "The settings to vary; every combination of values is a point.");
     private static final Key<List<String>> METRICS = Key.withDefault(
             "metrics",
             new ListSchema<>("metrics", ExpectationSchema.METRIC_NAME, 0, 1000),
             "[]",
-            "The metrics that are shown; none for all of them.");
+            "The metrics to show; empty means all.");
 
     static final SchemaNode<Draft> DRAFT = ObjectSchema.of(
                     "a sweep",
@@ -191,7 +191,7 @@ final class SweepSchema {
         } else if (fields.find(SCALE) == Scale.LOG
                 && ends != null
                 && ends.values().stream().anyMatch(end -> end <= 0)) {
-            fields.problem(FROM, "equal ratios need ends above 0", "");
+            fields.problem(FROM, "a log scale needs from and to above 0", "");
         }
         checkCompanions(fields);
     }
@@ -208,8 +208,8 @@ final class SweepSchema {
             if (others.size() != count) {
                 fields.problem(
                         WITH,
-                        "\"" + key + "\" has " + others.size() + " values; the setting that it goes with has " + count,
-                        "give as many");
+                        "\"" + key + "\" has " + others.size() + " values; its axis has " + count,
+                        "give the same number of values");
             }
         });
     }
@@ -244,7 +244,7 @@ final class SweepSchema {
             points *= axis.values().size();
         }
         if (points > MOST_POINTS) {
-            fields.problem(AXES, "the sweep has more than " + MOST_POINTS + " points", "take fewer values");
+            fields.problem(AXES, "the sweep has more than " + MOST_POINTS + " points", "use fewer values");
         }
     }
 

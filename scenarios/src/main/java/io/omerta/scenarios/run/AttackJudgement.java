@@ -191,7 +191,7 @@ final class AttackJudgement {
                 "without " + String.join(" and ", control.without()) + " the attack succeeds",
                 outcome,
                 outcome == Outcome.VIOLATED
-                        ? "it is resisted all the same, so that nothing shows that the check can fail: " + measured
+                        ? "it is still resisted, so nothing shows that the check can fail: " + measured
                         : measured,
                 trace == null ? "" : "first in replication " + trace.index() + ", seed " + trace.seed(),
                 trace == null ? "" : replay.apply(trace.seed()));
@@ -219,8 +219,7 @@ final class AttackJudgement {
                 .min()
                 .orElse(1);
         return tries > 1
-                ? String.format(
-                        Locale.ROOT, ", over choices: each seed is the worst that a search of %.0f tries found", tries)
+                ? String.format(Locale.ROOT, ", adversarial: each seed is the worst of %.0f tries", tries)
                 : "";
     }
 

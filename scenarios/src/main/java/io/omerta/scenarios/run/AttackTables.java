@@ -20,12 +20,11 @@ final class AttackTables {
         return new Table(
                 TABLE,
                 "Attack " + attack.id(),
-                "Attacker: " + attack.attacker().strip() + "\n\nHow it goes: "
-                        + attack.idea().strip() + "\n\nWhat stops it: "
+                "Attacker: " + attack.attacker().strip() + "\n\nMethod: "
+                        + attack.idea().strip() + "\n\nDefence: "
                         + attack.defence().strip()
-                        + "\n\nWith all defences on the attack must be resisted. With one off it must succeed: else nothing"
-                        + " would show that the check can fail. Seeds in which it did not take place tell nothing and"
-                        + " are left out.",
+                        + "\n\nThe attack must be resisted with all defences on. It must succeed with one off, which"
+                        + " shows that the check can fail. Seeds in which it did not take place are excluded.",
                 List.of("variant", "defences off", "took place in", "the attack", "outcome", "measured"),
                 trials.stream().map(AttackTables::row).toList());
     }
@@ -67,9 +66,9 @@ final class AttackTables {
 
     private static String became(AttackTrial trial) {
         return switch (trial.outcome()) {
-            case HELD -> trial.isControl() ? "succeeded, as it must" : "was resisted";
-            case VIOLATED -> trial.isControl() ? "was resisted all the same" : "succeeded";
-            case INCONCLUSIVE -> trial.tookPlace().times() == 0 ? "did not take place" : "is undecided";
+            case HELD -> trial.isControl() ? "succeeded, as expected" : "was resisted";
+            case VIOLATED -> trial.isControl() ? "was still resisted" : "succeeded";
+            case INCONCLUSIVE -> trial.tookPlace().times() == 0 ? "did not take place" : "is inconclusive";
         };
     }
 }

@@ -82,16 +82,16 @@ public final class ComparisonReport {
     private String answer(RunComparison.@Nullable Divergence divergence, long common) {
         if (divergence == null) {
             return common == 0
-                    ? "The runs have no replication in common: only what they measured can be compared."
-                    : "Both runs did the same, event by event, in "
+                    ? "The runs have no replication in common: only their metrics can be compared."
+                    : "Both runs have identical events in "
                             + (common == 1 ? "the replication" : "all " + NumberText.count(common) + " replications")
-                            + " that both have.";
+                            + " that they share.";
         }
         String where = "replication " + divergence.replication()
                 + (divergence.variant().isEmpty() ? "" : " of variant " + divergence.variant());
         TracedEvent event = divergence.earlier();
         return event == null
-                ? "What was recorded of " + where + " differs, but run again now, both do the same."
+                ? "The recorded traces of " + where + " differ, but both runs are identical when repeated now."
                 : "The runs differ from event " + NumberText.count(event.index()) + " of " + where + " on, at "
                         + VirtualTime.format(event.timeNanos()) + ".";
     }
@@ -103,15 +103,14 @@ public final class ComparisonReport {
         rows.add(List.of(two.name(), text(divergence.second())));
         return new Table(
                 EVENTS,
-                "Where they part",
-                ("The last events that both have, and the first in which they differ. " + divergence.numbering())
-                        .strip(),
+                "First difference",
+                ("The last common events, and the first that differ. " + divergence.numbering()).strip(),
                 List.of("run", "event"),
                 rows);
     }
 
     private static String text(@Nullable TracedEvent event) {
-        return event == null ? "nothing more happens" : event.text();
+        return event == null ? "no further events" : event.text();
     }
 
     private List<Table> settings() throws IOException {

@@ -34,10 +34,9 @@ public final class CoverageTable {
                 ? List.of()
                 : List.of(new Table(
                         ID,
-                        "What was exercised",
-                        "Transitions of machines that were taken, kinds of faults that struck, and what attacks need to have"
-                                + " taken place, in all replications of all variants together. Of what never happened"
-                                + " nothing is known.",
+                        "Coverage",
+                        "State machine transitions, kinds of fault and attack steps that occurred in any replication"
+                                + " of any variant. The run says nothing about the others.",
                         List.of("group", "happened", "of", "never"),
                         rows));
     }

@@ -164,7 +164,7 @@ final class DailyTwin implements Script {
                                     "daily." + measure.id, measure.label + ", in the daily model", measure.unit, daily),
                             new Observation(
                                     "bridge." + measure.id,
-                                    measure.label + ", in the daily model over that by sessions",
+                                    measure.label + ", ratio of the daily model to sessions",
                                     "",
                                     ratio))
                             .stream();
@@ -189,7 +189,7 @@ final class DailyTwin implements Script {
         return new CurvePanel(
                 "bridge-" + measure.id,
                 "Two models of one economy: " + measure.label,
-                "The same work, each session by the machines of the protocol, and each day at once.",
+                "The same work, simulated session by session with the protocol's state machines, and in daily steps.",
                 Axis.linear("day", "d"),
                 Axis.linear(measure.label, measure.unit),
                 days,

@@ -78,7 +78,7 @@ final class DraftFiles {
     /** What a folder with these files is good for, and the next step. */
     String advice(Path kept) {
         return unwritten.isEmpty()
-                ? "what was written is in " + kept + "; complete it with: omerta report " + kept
+                ? "the partial output is in " + kept + "; complete it with: omerta report " + kept
                 : "the result is in " + kept + "; only a new run writes "
                         + String.join(
                                 ", ", unwritten.stream().map(RunFiles::name).toList())

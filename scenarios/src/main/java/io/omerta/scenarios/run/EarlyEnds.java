@@ -23,7 +23,7 @@ public final class EarlyEnds {
         Long duration = isDrawn ? null : scenario.durationNanos();
         return List.of((undone.size() == 1 ? "the run" : cut.size() + " of " + undone.size() + " replications")
                 + (cut.size() == 1 ? " ended without " : " ended early, the first without ") + cut.get(0)
-                + "; the results are of the time until then"
+                + "; the results cover only the time until then"
                 + (duration == null ? "" : " (the duration is " + VirtualTime.format(duration) + ")"));
     }
 }

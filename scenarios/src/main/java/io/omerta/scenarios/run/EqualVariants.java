@@ -21,7 +21,7 @@ final class EqualVariants {
         return alike.values().stream()
                 .filter(names -> names.size() > 1)
                 .map(names -> Warnings.note("the variants " + String.join(", ", names)
-                        + " have the same traces and metrics: the run shows nothing of what they differ in"))
+                        + " have the same traces and metrics: their differences had no effect"))
                 .toList();
     }
 

@@ -91,7 +91,7 @@ public final class EventExport implements RunContext.TraceSinks {
             EventLog.copy(file, variant, joined);
         } catch (EOFException | ZipException damaged) {
             throw new InvalidInputException(
-                    file + " is cut off or damaged; copy it again, or remove the file of its part and run that again",
+                    file + " is truncated or damaged; copy it again, or delete its shard file and rerun that shard",
                     damaged);
         }
     }
@@ -100,11 +100,10 @@ public final class EventExport implements RunContext.TraceSinks {
         Path file = known.events(KnownReplications.key(scenario.variant(variant)), replication);
         if (file == null || !Files.isRegularFile(file)) {
             throw new InvalidInputException("the events of replication " + replication
-                    + (variant.isEmpty() ? "" : " of " + variant) + " are not there"
+                    + (variant.isEmpty() ? "" : " of " + variant) + " are missing"
                     + (file == null
                             ? ""
-                            : ": " + file
-                                    + " is missing; the folders with events belong beside the files of the parts"));
+                            : ": " + file + " is missing; copy the event folders together with the shard files"));
         }
         return file;
     }

@@ -39,7 +39,7 @@ public final class EventLog {
                             + (e instanceof FileSystemException failure && failure.getReason() != null
                                     ? failure.getReason()
                                     : e.getMessage())
-                            + "; make room, choose another folder with --out DIR, or leave out --events",
+                            + "; free disk space, choose another folder with --out DIR, or omit --events",
                     e);
         }
     }

@@ -64,11 +64,11 @@ record EvidenceBadge(List<Evidence> evidence) {
 
     private static String note(Evidence evidence) {
         return switch (evidence) {
-            case SCRIPTED -> "Agents of this run decide by rules that the scenario states.";
-            case REPLAYED -> "Agents of this run take decisions that a language model gave when they were recorded.";
-            case SYNTHETIC -> "Agents of this run take decisions from a recording that no language model gave. Its figures show"
-                    + " how the simulator works, and say nothing about any model.";
-            case LIVE -> "Language models decided while this run went on. It repeats only from its recording.";
+            case SCRIPTED -> "Agents in this run follow rules from the scenario.";
+            case REPLAYED -> "Agents in this run replay recorded decisions of a language model.";
+            case SYNTHETIC -> "Agents in this run replay a cassette that no language model produced. Its figures show how"
+                    + " the simulator works, and say nothing about any model.";
+            case LIVE -> "Language models made decisions during this run. It can be reproduced only from its cassette.";
         };
     }
 }

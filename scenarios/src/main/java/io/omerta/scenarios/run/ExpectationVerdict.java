@@ -186,7 +186,7 @@ final class ExpectationVerdict {
                     expectation,
                     statement,
                     Outcome.INCONCLUSIVE,
-                    MeasuredText.mean(metric, ranges) + "; too few to say how exact it is",
+                    MeasuredText.mean(metric, ranges) + "; too few for a confidence interval",
                     -1);
         }
         List<ExpectedRange> limits = ExpectedRanges.withoutTarget(expectation, ranges);
@@ -238,7 +238,7 @@ final class ExpectationVerdict {
                 expectation,
                 statement,
                 tooOften || tooRarely ? Outcome.VIOLATED : holds ? Outcome.HELD : Outcome.INCONCLUSIVE,
-                "so in "
+                "true in "
                         + (limits.atMost() != null && !tooOften
                                 ? occurrences.wordsFromAbove(level)
                                 : occurrences.words(level)),
@@ -299,7 +299,7 @@ final class ExpectationVerdict {
             case MEAN -> "on average, ";
             case EVERY -> "in every replication, ";
             case ANY -> "in some replication, ";
-            case INTERVAL -> "on average, as far as the replications tell, ";
+            case INTERVAL -> "on average, by its confidence bounds, ";
             case RATE -> "in " + words(Objects.requireNonNull(expectation.share())) + " of replications, ";
         };
     }

@@ -108,10 +108,10 @@ public final class FigureChecks {
         return List.of(new Table(
                 TABLE,
                 "Published figures",
-                "Each published value beside the mean over replications with half the width of its confidence interval."
-                        + " Confirmed: every difference that the replications leave possible is within the tolerance."
-                        + " Arithmetic: it is, and every replication gives the same. Contradicted: every one is beyond"
-                        + " the tolerance. Anything else is inconclusive.",
+                "Each published value, with the mean over replications and the half-width of its confidence"
+                        + " interval. Confirmed: the whole interval is within the tolerance. Arithmetic: confirmed,"
+                        + " and equal in every replication. Contradicted: the whole interval is outside the tolerance."
+                        + " Anything else is inconclusive.",
                 columns,
                 checks.stream().map(check -> row(check, variants)).toList()));
     }

@@ -64,8 +64,8 @@ final class FittingReplications {
             }
             threads = atOnce / 2;
             run.progress()
-                    .warn("memory is too short for " + atOnce + " replications at once: those under way begin again, "
-                            + threads + " at a time; --threads " + threads + " spares that");
+                    .warn("not enough memory for " + atOnce + " replications at once: restarting the running ones, "
+                            + threads + " at a time; --threads " + threads + " avoids this");
         }
     }
 
@@ -78,7 +78,7 @@ final class FittingReplications {
         return new ReplicationFailure(
                 index,
                 RandomStreams.replicationSeed(seed, index),
-                new OutOfMemoryError("the heap is so full that nearly all time goes into collecting it"));
+                new OutOfMemoryError("the heap is so full that garbage collection takes nearly all the time"));
     }
 
     /** The replications with one number of threads. */

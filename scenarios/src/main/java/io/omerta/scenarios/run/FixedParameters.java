@@ -28,8 +28,8 @@ final class FixedParameters {
         }
 
         String warning() {
-            return "the parameter " + name + (isRead ? " changes the machines of sessions alone" : " has no effect")
-                    + ": the books of money keep " + text;
+            return "the parameter " + name + (isRead ? " changes only the sessions' state machines" : " has no effect")
+                    + ": the ledgers use " + text;
         }
     }
 

@@ -29,7 +29,7 @@ final class IdleFaults {
                             + fault.getClass().getSimpleName().toLowerCase(Locale.ROOT) + " at "
                             + VirtualTime.format(fault.at())
                             + (variant.isEmpty() ? "" : " in variant " + variant)
-                            + ", never struck: every replication had ended by "
+                            + ", was never injected: every replication had ended by "
                             + VirtualTime.format((long) (endSeconds * VirtualTime.SECOND))));
                 }
             }

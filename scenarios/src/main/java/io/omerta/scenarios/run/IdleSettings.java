@@ -72,7 +72,7 @@ public final class IdleSettings {
             for (String sentence : in(option)) {
                 if (!said.contains(sentence)) {
                     said.add(sentence);
-                    idle.add("where the swarm draws " + drawn + ", " + sentence);
+                    idle.add("where swarm testing draws " + drawn + ", " + sentence);
                 }
             }
         });
@@ -84,7 +84,7 @@ public final class IdleSettings {
                 .count();
         if (late > 0) {
             idle.add(late + " of workload.attack.moves " + (late == 1 ? "comes" : "come")
-                    + " too late: the books are audited after " + TimeUnit.SECONDS.toDays(spec.auditSeconds())
+                    + " too late: the ledgers are audited after " + TimeUnit.SECONDS.toDays(spec.auditSeconds())
                     + " d; raise workload.days");
         }
     }
@@ -107,15 +107,15 @@ public final class IdleSettings {
                 .toList();
         if (!labels.isEmpty()) {
             idle.add("the lock " + labels.get(0) + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more")
-                    + " of workload.attack.moves cannot count in full: nothing is left for the stamp;"
+                    + " of workload.attack.moves cannot be confirmed in full: nothing is left for the deposit;"
                     + " lock less than the account has, or set workload.stamp to 0 cr");
         }
     }
 
     private static void addFaults(Scenario scenario, Subject.Mesh mesh, List<String> idle) {
         if (mesh.workload() instanceof PaymentsSpec && !mesh.faults().isEmpty()) {
-            idle.add(
-                    "faults have no effect: payments do not go over the network, but by workload.news and workload.dozing");
+            idle.add("faults have no effect: the payments workload does not use the network; see workload.news"
+                    + " and workload.dozing");
         }
         for (int i = 0; i < mesh.faults().size(); i++) {
             Fault fault = mesh.faults().get(i);
@@ -159,9 +159,9 @@ public final class IdleSettings {
 
     private static void addWarmUp(ReplicationModel model, List<String> idle) {
         if (model instanceof MeshModel mesh && !heedsWarmUp(mesh.workload())) {
-            idle.add("warm_up holds only for the metrics of the network: this workload counts from the beginning");
+            idle.add("warm_up applies only to network metrics: this workload measures from the start");
         } else if (!heedsWarmUp(model)) {
-            idle.add("warm_up has no effect: this study counts from the beginning");
+            idle.add("warm_up has no effect: this study measures from the start");
         }
     }
 

@@ -16,7 +16,7 @@ final class IdleVariantKeys {
     static List<String> of(Variant variant, Scenario whole) {
         List<String> idle = new ArrayList<>();
         if (changes(variant, "compare")) {
-            idle.add("compare has no effect where a variant sets it: it holds for all variants together");
+            idle.add("compare has no effect where a variant sets it: it applies to all variants together");
         }
         for (String list : List.of("expect", "figures")) {
             if (changes(variant, list)) {
@@ -42,7 +42,7 @@ final class IdleVariantKeys {
             boolean isOfOthers = own.has(place + ".less") || about != null && !about.equals(variant.name());
             if (isOfOthers && !judged.contains(own.yaml(place))) {
                 idle.add(place
-                        + " is not judged as a variant sets it, since it speaks of another; write it in the scenario's "
+                        + " is not checked: it is set by one variant and refers to another; move it to the scenario's "
                         + list);
             }
         }

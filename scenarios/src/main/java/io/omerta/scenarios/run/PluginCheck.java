@@ -39,12 +39,12 @@ final class PluginCheck {
         return List.of(new Verdict(
                 "plugins-repeat",
                 "always",
-                "the plug-ins give the same when a replication is run again",
+                "the plug-ins are deterministic",
                 same ? Outcome.HELD : Outcome.VIOLATED,
                 same
                         ? "the first replication was run twice"
-                        : "another trace the second time: a plug-in uses a clock, randomness of its own, or the order of a hash"
-                                + " table; time is network.kernel().now(), randomness comes from context.streams()",
+                        : "the second trace differed: a plug-in uses the system clock, its own randomness or hash"
+                                + " table order; take time from network.kernel().now() and randomness from context.streams()",
                 "",
                 ""));
     }

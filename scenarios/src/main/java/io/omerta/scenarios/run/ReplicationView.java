@@ -67,8 +67,8 @@ public final class ReplicationView {
             throws Exception {
         Scenario drawn = scenario.of(seed);
         if (!(drawn.subject() instanceof Subject.Mesh mesh)) {
-            throw new InvalidInputException("there is nothing to look at: " + scenario.name()
-                    + " is a study without a network; its report shows what happened");
+            throw new InvalidInputException("there is nothing to play back: " + scenario.name()
+                    + " is a study without a network; see its report");
         }
         ScenarioModel model =
                 new ScenarioModel(drawn, seed, new PrimitiveKernel(drawn.queue()), AgentServices.recorded(scenario));

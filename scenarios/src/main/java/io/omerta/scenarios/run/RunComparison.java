@@ -71,9 +71,10 @@ public final class RunComparison {
         public String numbering() {
             if (renumbered != null) {
                 return "From event " + NumberText.count(renumbered.index())
-                        + " on, the same events bear other numbers, as they do when one run has scheduled more for later.";
+                        + " on, the same events have different sequence numbers, as when one run has scheduled more"
+                        + " future events.";
             }
-            return isOfNumbers() ? "Nothing else differs: the same events bear other numbers." : "";
+            return isOfNumbers() ? "Only the sequence numbers of events differ." : "";
         }
 
         private boolean isOfNumbers() {

@@ -164,7 +164,8 @@ public final class RunDirectory {
             return new RunDirectory(out, parent, name, draft, inputs, scenario != null && isLive(scenario));
         } catch (IOException e) {
             discard(draft);
-            throw new InvalidInputException(unwritable(out) + reason(parent, e) + "; make room" + OTHER_FOLDER, e);
+            throw new InvalidInputException(
+                    unwritable(out) + reason(parent, e) + "; free disk space" + OTHER_FOLDER, e);
         } catch (InvalidInputException changed) {
             discard(draft);
             throw changed;
@@ -193,7 +194,7 @@ public final class RunDirectory {
     public static String lacks(Path folder, String file) {
         return "it has no " + file
                 + (folder.endsWith(LATEST)
-                        ? "; \"omerta run\" makes that link in its --out when a run has ended"
+                        ? "; \"omerta run\" creates that link in its --out when a run has ended"
                         : "; try " + (Files.exists(folder.resolve(LATEST)) ? folder.resolve(LATEST) : "out/latest"));
     }
 
@@ -269,8 +270,8 @@ public final class RunDirectory {
                 inputs.scenarioText(),
                 changedInputs().stream()
                         .map(file -> file
-                                + " was changed while the run went on. The run has used what was in it before, which"
-                                + " the folder " + RunInputs.FOLDER + " keeps.")
+                                + " changed during the run. The run used its earlier content, which is saved in the folder "
+                                + RunInputs.FOLDER + ".")
                         .toList());
     }
 
@@ -345,7 +346,7 @@ public final class RunDirectory {
     /** Gives what was written a name under which {@link #discard} leaves it alone, and says where it is. */
     private String kept(Path written, DraftFiles files) {
         if (!files.hasResult()) {
-            return "nothing could be kept; make room" + OTHER_FOLDER;
+            return "nothing could be saved; free disk space" + OTHER_FOLDER;
         }
         Path kept = written;
         if (written.equals(draft)) {
@@ -356,7 +357,7 @@ public final class RunDirectory {
             try {
                 Files.move(draft, kept);
             } catch (IOException e) {
-                return "what was written could not be kept";
+                return "the partial output could not be saved";
             }
         }
         return files.advice(kept);
@@ -408,7 +409,7 @@ public final class RunDirectory {
             return failure.getFile() + ": " + failure.getReason();
         }
         return e instanceof FileSystemException failure
-                ? failure.getFile() + " cannot be made there"
+                ? failure.getFile() + " cannot be created there"
                 : String.valueOf(e.getMessage());
     }
 }

@@ -99,7 +99,7 @@ public final class RunInputs {
         try {
             return InputBytes.of(directory().resolve(name), Integer.MAX_VALUE);
         } catch (NoSuchFileException gone) {
-            throw new InvalidInputException(name + " was there when the scenario was read, and is gone", gone);
+            throw new InvalidInputException(name + " was removed after the scenario was read", gone);
         }
     }
 

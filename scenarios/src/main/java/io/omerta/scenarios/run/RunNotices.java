@@ -74,7 +74,7 @@ final class RunNotices {
                 ? sentences
                 : Stream.concat(
                                 sentences.stream().limit(MOST_SHOWN),
-                                Stream.of((sentences.size() - MOST_SHOWN) + " more warnings like these are left out"))
+                                Stream.of((sentences.size() - MOST_SHOWN) + " similar warnings omitted"))
                         .toList();
     }
 

@@ -138,7 +138,7 @@ public final class SeenSteps implements SessionListener {
             } else if (effect instanceof MachineEffect.Deferred deferred) {
                 lines.add(deferred.message().name() + " waits for a later state");
             } else if (effect instanceof MachineEffect.Faulted faulted) {
-                lines.add("fault, step undone: " + faulted.fault());
+                lines.add("error, step rolled back: " + faulted.fault());
             }
         }
         return lines;

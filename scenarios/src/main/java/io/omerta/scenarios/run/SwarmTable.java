@@ -28,8 +28,8 @@ public final class SwarmTable {
         }
         return new Table(
                 variant.isEmpty() ? ID : ID + "-" + variant,
-                "What each replication drew" + (variant.isEmpty() ? "" : ": " + variant),
-                "Each runs with some of the options only, for one may hide what another shows."
+                "Settings drawn for each replication" + (variant.isEmpty() ? "" : ": " + variant),
+                "Each replication uses a subset of the options, because one fault can mask another."
                         + (replications.size() > ROWS_MAX
                                 ? " Only " + ROWS_MAX + " are listed: those that violate a property, then the first."
                                 : ""),

@@ -118,7 +118,7 @@ record TargetDifference(Estimate difference, double margin, double visible, int 
     /** What follows the mean in a verdict. */
     String words(String unit, Outcome verdict) {
         if (!difference.hasInterval()) {
-            return verdict == Outcome.INCONCLUSIVE ? "; too few to say how exact it is" : "";
+            return verdict == Outcome.INCONCLUSIVE ? "; too few for a confidence interval" : "";
         }
         if (needed > 0) {
             return "; all are equal, which may be chance with fewer than " + needed;
@@ -126,7 +126,7 @@ record TargetDifference(Estimate difference, double margin, double visible, int 
         if (!Double.isNaN(visible)) {
             return visible == 0
                     ? MeasuredText.ifAllEqual(difference)
-                    : "; a difference below " + number(visible) + unit + " would not have shown";
+                    : "; a difference below " + number(visible) + unit + " would not have been detected";
         }
         return difference.low() == difference.high()
                 ? MeasuredText.ifAllEqual(difference)

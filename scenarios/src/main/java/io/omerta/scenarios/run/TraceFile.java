@@ -69,7 +69,7 @@ public final class TraceFile {
         if (!Files.isRegularFile(file)) {
             throw new InvalidInputException(directory + " is not the directory of a run: "
                     + (RunDirectory.isSummary(directory)
-                            ? "it sums up a suite or a sweep; give the folder of one of its runs, such as out/NAME/seed-1-..."
+                            ? "it summarises a suite or a sweep; give the folder of one of its runs, such as out/NAME/seed-1-..."
                             : RunDirectory.lacks(directory, NAME)));
         }
         try {
@@ -92,7 +92,7 @@ public final class TraceFile {
             }
             return new Content(text(root, "scenario_file"), traces);
         } catch (JsonProcessingException e) {
-            throw damaged(file, "it is not JSON, or cut off", e);
+            throw damaged(file, "it is not JSON, or truncated", e);
         } catch (IllegalArgumentException e) {
             throw damaged(file, firstLine(e), e);
         } catch (IOException e) {
@@ -130,7 +130,7 @@ public final class TraceFile {
 
     private static long[] digests(String hex) {
         if (hex.length() % 16 != 0) {
-            throw new IllegalArgumentException("marks are cut off");
+            throw new IllegalArgumentException("marks are truncated");
         }
         long[] digests = new long[hex.length() / 16];
         for (int i = 0; i < digests.length; i++) {

@@ -23,8 +23,8 @@ final class UnknownLeads {
         return lead.stream()
                 .filter(name -> !metrics.contains(name) && shown.stream().noneMatch(id -> Highlights.names(name, id)))
                 .flatMap(name -> NearestMatch.of(name, known).stream()
-                        .map(near -> "report.lead names " + name + ", which this run has not; did you mean \"" + near
-                                + "\"?"))
+                        .map(near -> "report.lead names " + name + ", which this run does not have; did you mean \""
+                                + near + "\"?"))
                 .toList();
     }
 }

@@ -111,13 +111,11 @@ final class VariantDifferences {
                 TABLE,
                 "Differences from " + baseline,
                 "Each variant minus " + baseline
-                        + ", replication by replication under the same seeds: the mean difference"
-                        + " and half the width of its confidence interval. p is the probability of such a difference"
-                        + " by luck alone (paired t test; sign test where all differences are equal),"
-                        + " Holm-adjusted: calling all differences with p below 0.05 real"
-                        + " errs anywhere in this table of " + rows.size() + " with a probability of at most 0.05. The"
-                        + " variance ratio is what is left of the variance of the difference, compared with independent"
-                        + " seeds.",
+                        + ", paired by seed: the mean difference and the half-width of its confidence interval. p is"
+                        + " from a paired t test (a sign test where all differences are equal), Holm-adjusted for this"
+                        + " table of " + rows.size()
+                        + ", so a threshold of 0.05 keeps the family-wise error rate at or below 0.05. The variance"
+                        + " ratio compares the variance of the paired difference with that under independent seeds.",
                 List.of("metric", "variant", "difference", "p (Holm)", "variance ratio"),
                 cells);
     }

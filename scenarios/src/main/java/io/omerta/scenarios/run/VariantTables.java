@@ -38,7 +38,7 @@ final class VariantTables {
         return List.of(new Table(
                 ReportPage.VARIANTS_TABLE,
                 "Variants side by side",
-                "Mean over replications, and half the width of its confidence interval." + levels(scenario),
+                "Mean over replications ± the half-width of its confidence interval." + levels(scenario),
                 columns,
                 List.copyOf(rows.values())));
     }

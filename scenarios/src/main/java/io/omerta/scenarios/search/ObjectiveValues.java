@@ -61,13 +61,14 @@ public final class ObjectiveValues {
         unfinished.forEach((objective, count) -> warnings.add(warning(
                 objective,
                 count,
-                "left out over " + NumberText.percentWritten(objective.unfinishedAtMost())
-                        + " of its cases, which did not get there; "
+                "excluded over " + NumberText.percentWritten(objective.unfinishedAtMost())
+                        + " of its cases as unfinished; "
                         + (objective.maximal()
-                                ? "they were ranked by the rest, so too low: search for the share that gets there too"
+                                ? "these runs were ranked by the finished cases, which underestimates the time: also search on"
+                                        + " the share that finishes"
                                 : "they were ranked last: unfinished_at_most in the objective allows more"))));
         seldom.forEach((objective, count) -> warnings.add(
-                warning(objective, count, "was observed in some replications alone; they were ranked by these")));
+                warning(objective, count, "was observed in only some replications; the runs were ranked by those")));
         return warnings;
     }
 

@@ -40,9 +40,9 @@ public final class SearchReport {
         List<String> notes = new ArrayList<>(shown.notes());
         notes.addAll(warnings);
         if (again == null) {
-            notes.add(
-                    Warnings.note("what was found could not be run on new seeds. On those by which it was chosen it may"
-                            + " look better than it is; repeat it with another --seed"));
+            notes.add(Warnings.note(
+                    "the best point could not be run on new seeds, so its result may be optimistic; repeat it"
+                            + " with another --seed"));
         } else {
             tables.add(table(spec, found, again));
         }
@@ -78,7 +78,7 @@ public final class SearchReport {
         String label = measured(again.found(), objective).map(Quantity::label).orElse(objective.metric());
         String told = label + ", on new seeds: " + text(again.found(), objective);
         return found.best().equals(found.trials().get(0))
-                ? Sentence.of(List.of(told, "the search found nothing better than its beginning"))
+                ? Sentence.of(List.of(told, "the search found nothing better than its starting point"))
                 : Sentence.of(List.of(told + " instead of " + text(again.beginning(), objective) + ", with "
                         + changes(found.best())));
     }
@@ -112,10 +112,9 @@ public final class SearchReport {
         }
         return new Table(
                 "search-again",
-                "What was found and the beginning, on new seeds",
-                "Means with their confidence intervals, by --seed " + run.seed() + " --replications "
-                        + run.replications() + ". The best of many points is also among the luckiest, so these"
-                        + " are the figures to quote.",
+                "Best point and starting point, on new seeds",
+                "Means with confidence intervals, from --seed " + run.seed() + " --replications " + run.replications()
+                        + ". Quote these figures: on the search's own seeds, selection biases the best point.",
                 columns(spec),
                 rows);
     }
@@ -133,7 +132,7 @@ public final class SearchReport {
                 .forEach(best::add);
         return new Table(
                 "search",
-                "What the search found, on its own seeds",
+                "Best points, on the search's own seeds",
                 "The first row is what this report shows; of " + found.trials().size()
                         + " points, the best others follow. Metrics are means.",
                 columns(spec),
@@ -182,7 +181,7 @@ public final class SearchReport {
         return new Chart.Lines(
                 PROGRESS,
                 "Progress of the search",
-                "Each point that was tried, in order, and the best until then.",
+                "Each point that was tried, in order, and the best so far.",
                 Chart.Axis.linear("Points tried", ""),
                 Chart.Axis.linear(objective.metric(), ""),
                 List.of(

@@ -72,8 +72,8 @@ public final class FoundParts implements KnownReplications {
                         .sorted()
                         .toList();
                 if (found.isEmpty()) {
-                    throw new InvalidInputException(place
-                            + " holds no part of a study that has ended; a file of one ends with " + PartFile.ENDING);
+                    throw new InvalidInputException(
+                            place + " holds no completed shard; a shard's file name ends with " + PartFile.ENDING);
                 }
                 files.addAll(found);
             } catch (IOException e) {
@@ -94,7 +94,7 @@ public final class FoundParts implements KnownReplications {
             throw InvalidInputException.ofFile("cannot read " + file, e);
         }
         if (part == null) {
-            throw new InvalidInputException(file + " is not a part of a study; run one with --shard 1/4, for example");
+            throw new InvalidInputException(file + " is not a shard of a study; run one with --shard 1/4, for example");
         }
         return part;
     }
@@ -136,9 +136,9 @@ public final class FoundParts implements KnownReplications {
         String theirs = header().program();
         boolean isComplete = places.size() >= header().replications();
         if (!theirs.equals(program) && !(isComplete && header().opensInOtherPrograms())) {
-            throw new InvalidInputException(parts.get(0).file() + " was written by another program (" + theirs
-                    + ", not " + program + "), and only that one can put its parts together; merge them with it, or"
-                    + " run all again: omerta " + String.join(" ", header().command()));
+            throw new InvalidInputException(parts.get(0).file() + " was written by another build (" + theirs + ", not "
+                    + program + "), and only that build can merge its shards; use it, or rerun the study: omerta "
+                    + String.join(" ", header().command()));
         }
     }
 
@@ -173,7 +173,7 @@ public final class FoundParts implements KnownReplications {
             if (shard.count() == count && part.isComplete()) {
                 absent.remove(shard.number());
             } else if (shard.count() == count && damaged.size() < MOST_NAMED) {
-                damaged.add("\n" + part.file() + " is cut off or damaged; what is whole in it is not run again");
+                damaged.add("\n" + part.file() + " is truncated or damaged; its intact replications will not be rerun");
             }
         }
         throw new InvalidInputException(missing + " of " + header().replications() + " replications are missing, "
@@ -182,7 +182,7 @@ public final class FoundParts implements KnownReplications {
 
     private String named(SortedSet<Integer> absent, int count) {
         String numbers = absent.stream().limit(MOST_NAMED).map(String::valueOf).collect(Collectors.joining(", "));
-        return "those of part " + numbers
+        return "those of shard " + numbers
                 + (absent.size() > MOST_NAMED ? " and " + (absent.size() - MOST_NAMED) + " more" : "")
                 + " of " + count + "; run them with: omerta " + String.join(" ", header().command()) + " --shard "
                 + absent.first() + "/" + count;

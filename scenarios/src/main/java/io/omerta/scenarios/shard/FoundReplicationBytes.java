@@ -38,8 +38,7 @@ final class FoundReplicationBytes {
             in.setObjectInputFilter(OURS);
             return (FoundReplication) in.readObject();
         } catch (ClassNotFoundException | ClassCastException stranger) {
-            throw new IOException(
-                    "holds something else than what a replication found: " + stranger.getMessage(), stranger);
+            throw new IOException("does not hold a replication's results: " + stranger.getMessage(), stranger);
         }
     }
 }

@@ -242,7 +242,7 @@ public final class PartFile implements AutoCloseable {
     private static InvalidInputException unwritable(Path file, IOException e, String kept) {
         return new InvalidInputException(
                 "cannot write " + file + ": " + e.getMessage()
-                        + "; make room, or choose another folder with --out DIR, and run the same again" + kept,
+                        + "; free disk space, or choose another folder with --out DIR, and repeat the command" + kept,
                 e);
     }
 

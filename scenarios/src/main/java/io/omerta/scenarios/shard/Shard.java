@@ -30,16 +30,16 @@ public record Shard(int number, int count) {
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
             throw new InvalidInputException(
-                    "--shard " + text + " is not a part; write NUMBER/COUNT, such as 3/40 for the third of forty");
+                    "--shard " + text + " is not a shard; write NUMBER/COUNT, such as 3/40 for the third of forty");
         }
         int number = Integer.parseInt(matcher.group(1));
         int count = Integer.parseInt(matcher.group(2));
         if (count < 1 || count > MOST) {
-            throw new InvalidInputException("--shard " + text + ": there may be 1 to " + MOST + " parts");
+            throw new InvalidInputException("--shard " + text + ": there may be 1 to " + MOST + " shards");
         }
         if (number < 1 || number > count) {
-            throw new InvalidInputException("--shard " + text + ": the parts are numbered from 1 to " + count
-                    + (number == 0 ? "; add 1 to the number of an engine that counts from 0" : ""));
+            throw new InvalidInputException("--shard " + text + ": shards are numbered from 1 to " + count
+                    + (number == 0 ? "; add 1 if your scheduler counts from 0" : ""));
         }
         return new Shard(number, count);
     }

@@ -35,7 +35,7 @@ public final class StudyFiles {
         }
         for (String file : files) {
             if (!Files.isRegularFile(directory.resolve(file))) {
-                throw new InvalidInputException(file + " is a pipe, and every part has to read it; save it as a file");
+                throw new InvalidInputException(file + " is a pipe, and every shard has to read it; save it as a file");
             }
         }
         // Not a temporary directory of the Java platform, which is closed to everybody else: results are to be shared.
@@ -58,7 +58,8 @@ public final class StudyFiles {
                     ? failure.getReason()
                     : e.getMessage();
             throw new InvalidInputException(
-                    "cannot write to " + parts + ": " + reason + "; make room, or choose another folder with --out DIR",
+                    "cannot write to " + parts + ": " + reason
+                            + "; free disk space, or choose another folder with --out DIR",
                     e);
         }
     }

@@ -98,12 +98,12 @@ public record StudyHeader(
     /** In what the other differs, for people. */
     public String difference(StudyHeader other) {
         if (!program.equals(other.program)) {
-            return "was run by another program (" + other.program + ", not " + program + ")";
+            return "was run by another build (" + other.program + ", not " + program + ")";
         }
         for (Map.Entry<String, String> input : inputs.entrySet()) {
             String theirs = other.inputs.get(input.getKey());
             if (theirs != null && !theirs.equals(input.getValue())) {
-                return "was run with another content of " + input.getKey();
+                return "was run with a different version of " + input.getKey();
             }
         }
         if (!Objects.equals(inputs.keySet(), other.inputs.keySet())) {

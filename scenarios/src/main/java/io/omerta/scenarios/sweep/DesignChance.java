@@ -15,9 +15,9 @@ final class DesignChance {
     /** @param runs all replications of all points, in the order of their points */
     static List<String> warnings(List<String> metrics, List<PointRun> runs, int replications) {
         if (replications == 1) {
-            return List.of(
-                    Warnings.note("what chance does is counted to the factors, and one replication cannot tell how much"
-                            + " that is; --replications 2 can"));
+            return List.of(Warnings.note(
+                    "sampling noise is attributed to the factors, and one replication cannot estimate it; use"
+                            + " --replications 2 or more"));
         }
         return metrics.stream()
                 .flatMap(metric -> warning(metric, values(metric, runs, replications)).stream())
@@ -44,14 +44,13 @@ final class DesignChance {
             return List.of();
         }
         if (chance.share() == 1) {
-            return List.of(
-                    Warnings.note("all the variance of " + metric + " may be chance, which is counted to the factors;"
-                            + " more replications tell whether they matter"));
+            return List.of(Warnings.note("all the variance of " + metric
+                    + " may be sampling noise, which is attributed to the factors; run more replications"));
         }
         return List.of(
                 Warnings.note("about " + NumberText.fixed(100 * chance.share(), 0) + " % of the variance of " + metric
-                        + " is chance, which is counted to the factors; some "
+                        + " is sampling noise, which is attributed to the factors; about "
                         + NumberText.significant(chance.replicationsFor(HARMLESS), 2)
-                        + " replications leave " + NumberText.percentWritten(HARMLESS)));
+                        + " replications reduce it to " + NumberText.percentWritten(HARMLESS)));
     }
 }

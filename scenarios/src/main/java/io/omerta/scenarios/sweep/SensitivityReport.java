@@ -83,10 +83,12 @@ final class SensitivityReport {
                         runs.stream().map(PointRun::undone).toList()))
                 .ifPresent(sentences -> sentences.forEach(sentence -> notes.add(Warnings.note(sentence))));
         if (!scenario.expectations().isEmpty() || !scenario.figures().isEmpty() || scenario.attack() != null) {
-            notes.add(Warnings.note("a sweep with a method judges no expectations, figures or attacks; a run does"));
+            notes.add(Warnings.note(
+                    "a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does"));
         }
         if (scenario.precision() != null) {
-            notes.add(Warnings.note("a sweep with a method seeks no precision: every point has replications.at_most"));
+            notes.add(Warnings.note(
+                    "a sensitivity analysis ignores the precision target: every point runs replications.at_most"));
         }
         if (complete) {
             sweep.metrics().forEach(metric -> notes.addAll(gaps(metric)));
@@ -105,7 +107,7 @@ final class SensitivityReport {
                 : List.of(
                         Warnings.note(metric + " has no value at " + missing + " of " + outputs.length + " points, so "
                                 + (sensitivity.method() instanceof Sensitivity.Morris
-                                        ? "the effects are those between the other points alone"
+                                        ? "the effects use only the other points"
                                         : "it has no indices")
                                 + "; choose ranges in which every replication observes it"));
     }
@@ -119,10 +121,10 @@ final class SensitivityReport {
                 .count();
         return partial == 0
                 ? List.of()
-                : List.of(Warnings.note(
-                        metric + " leaves out over " + NumberText.percentWritten(Metric.HARMLESS_UNFINISHED)
-                                + " of its cases, which did not get there, in " + partial + " of " + runs.size()
-                                + " runs; the effects are those on the cases that did"));
+                : List.of(
+                        Warnings.note(metric + " excludes over " + NumberText.percentWritten(Metric.HARMLESS_UNFINISHED)
+                                + " of its cases as unfinished in " + partial + " of " + runs.size()
+                                + " runs; the effects describe the finished cases"));
     }
 
     /** A check that failed anywhere, with the first place where it did. */
@@ -176,11 +178,11 @@ final class SensitivityReport {
         int[] order = descending(factors, factor -> factor.strength().value());
         tables.add(table(
                 "morris-" + metric,
-                "What matters for " + metric,
-                "Morris screening. Strength (mu*): by how much the metric changes on average when the factor moves over its"
-                        + " whole range, with its confidence interval. Direction (mu): the same with its"
-                        + " sign. Spread (sigma): how much that differs from place to place; where it is as large as the"
-                        + " strength, the effect is curved or depends on other factors.",
+                "Sensitivity of " + metric,
+                "Morris screening. Strength (mu*): by how much the metric changes on average when the factor"
+                        + " moves over its whole range, with its confidence interval. Direction (mu): the same with"
+                        + " its sign. Spread (sigma): how much that differs between points; where it is as large as"
+                        + " the strength, the effect is nonlinear or depends on other factors.",
                 List.of("strength", "direction", "spread"),
                 order,
                 at -> List.of(
@@ -204,9 +206,9 @@ final class SensitivityReport {
         int[] order = descending(factors, factor -> factor.total().value());
         tables.add(table(
                 "sobol-" + metric,
-                "What the variance of " + metric + " is due to",
+                "Variance of " + metric + " by factor",
                 "Sobol indices with their bootstrap intervals. First order: the share of the variance that"
-                        + " the factor causes by itself. Total: by itself and together with others.",
+                        + " the factor causes by itself. Total: including its interactions.",
                 List.of("first order", "total"),
                 order,
                 at -> List.of(
@@ -215,8 +217,8 @@ final class SensitivityReport {
         charts.add(bars(
                 "sobol-" + metric,
                 metric + ": share of the variance due to each factor",
-                "Sobol indices with bootstrap intervals; where the total is above the first order, the factor acts together"
-                        + " with others.",
+                "Sobol indices with bootstrap intervals; where the total is above the first order, the"
+                        + " factor interacts with others.",
                 Chart.Axis.linear("share of the variance", ""),
                 order,
                 List.of("first order", "total"),

@@ -150,7 +150,7 @@ final class SweepCharts {
         return partial == 0
                 ? ""
                 : " At " + partial + " of " + points.size()
-                        + " points it leaves out replications or unfinished cases; the table says how many.";
+                        + " points it excludes replications or unfinished cases; the table says how many.";
     }
 
     private Estimate estimate(int point, String name) {

@@ -204,8 +204,8 @@ public final class SweepReport {
         return new Table(
                 TABLE,
                 "Points",
-                "Mean over replications, and half the width of its confidence interval, at every combination of values."
-                        + " All points have the same seeds.",
+                "Mean over replications ± the half-width of its confidence interval, at every combination of"
+                        + " values. All points have the same seeds.",
                 columns,
                 rows);
     }

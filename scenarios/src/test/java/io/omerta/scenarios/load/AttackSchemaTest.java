@@ -24,7 +24,7 @@ class AttackSchemaTest {
     @Test
     void aStatementIsAboutAMetricOrAProperty() {
         assertEquals(new Attack.Property("accounting"), attackOf(0).resisted().get(2));
-        assertProblem("\"property\" does not go with \"metric\"", "attack.resisted[2].metric=gossip.coverage");
+        assertProblem("\"property\" cannot be combined with \"metric\"", "attack.resisted[2].metric=gossip.coverage");
         assertProblem("missing key \"metric\"", "attack.resisted[2]={}");
     }
 
@@ -45,7 +45,7 @@ class AttackSchemaTest {
 
     @Test
     void aRateNeedsALimit() {
-        assertProblem("does not say of how many", "attack.resisted[0].over=rate");
+        assertProblem("has no limit on the share of", "attack.resisted[0].over=rate");
         assertProblem("add \"over: rate\"", "attack.resisted[1].over=every");
     }
 

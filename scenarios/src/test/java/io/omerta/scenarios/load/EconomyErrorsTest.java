@@ -16,7 +16,7 @@ class EconomyErrorsTest {
     void aPartitionWithAnEmptySideIsShown() {
         assertFirstLine(
                 "{type: partition-spend, nodes: 10, first_part: 0.1}",
-                "a part of 0.1 of 10 nodes leaves one side fewer than 2");
+                "a share of 0.1 of 10 nodes leaves one side fewer than 2");
     }
 
     @Test
@@ -29,7 +29,8 @@ class EconomyErrorsTest {
     @Test
     void aKeyOfNetworksBesideAnEconomyIsNotAnsweredByAskingForANetwork() {
         assertFirstLine(
-                "{type: partition-spend}\nfaults: []", "\"economy\" does not go with \"faults\" in the scenario");
+                "{type: partition-spend}\nfaults: []",
+                "\"economy\" cannot be combined with \"faults\" in the scenario");
     }
 
     private static void assertFirstLine(String economy, String problem) {

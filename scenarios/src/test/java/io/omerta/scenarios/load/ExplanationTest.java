@@ -56,7 +56,7 @@ class ExplanationTest {
 
     @Test
     void aPrefixListsTheKeysBelowIt() {
-        assertTrue(Schema.explain("network").contains("    nodes (required): How many nodes"));
+        assertTrue(Schema.explain("network").contains("    nodes (required): The number of nodes"));
         assertTrue(Schema.explain("faults[0].partition").contains("    flap_period: "));
         assertTrue(Schema.explain("").contains("    schema_version (required): "));
     }

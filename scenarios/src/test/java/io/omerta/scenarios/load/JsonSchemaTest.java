@@ -38,10 +38,10 @@ class JsonSchemaTest {
             "unknown (region|connection|node id|variant|preset|parameter|action|argument|question|state|message)|must sum to 1|has no effect|no tolerance"
                     + "|is not the address|have no cassette|no such file|duplicate agent|takes no temperature|but there are only|only one objective|agents own nodes|is a duration, such as|is a number, in|is no value of|no session ever begins|its own provider"
                     + "|expects nothing|changes nothing|cannot hold|but no equals|needs \"over|given twice|named twice"
-                    + "|duplicate (node id|variant|expectation|figure)|is not a dotted key|in variant \"|must ascend|there are [0-9]+ nodes|has no element|a variant cannot|has no key|leads from a node|never ends"
-                    + "|must be shorter|only one group|no degree distribution|there are only|must be (below|even)|has another seed|at least two variants|is below at_least|does not go with variants|needs either values|more than [0-9]+ points"
-                    + "|does not say of how many|limits a rate|statements about the attack have|controls are the variant|is a control of"
-                    + "|a difference is between|needs the metrics|must end above|must begin above|means nothing to|is a factor|holds? this text|with this, transaction");
+                    + "|duplicate (node id|variant|expectation|figure)|is not a dotted key|in variant \"|must ascend|there are [0-9]+ nodes|has no element|a variant cannot|has no key|needs two different nodes|never ends"
+                    + "|must be shorter|only one group|no degree distribution|there are only|must be (below|even)|has another seed|at least two variants|is below at_least|cannot be combined with variants|needs either values|more than [0-9]+ points"
+                    + "|has no limit on the share|limits a share|statements about the attack have|controls are the variant|is a control of"
+                    + "|a difference is between|needs a list of metrics|must end above|must begin above|does not apply to|is a factor|holds? this text|with this, transaction");
 
     @ParameterizedTest
     @FieldSource("VALID")

@@ -108,6 +108,6 @@ class MarketFilesTest {
     @Test
     void aStudyOfOneMachineRefusesACatalogueOfSeveral() {
         String message = Examples.messageOf("schema_version: 1\neconomy: {type: cloud-impact, machines: omerta}\n");
-        assertTrue(message.contains("economy.machines must have one class of machine; this catalogue has 5"), message);
+        assertTrue(message.contains("economy.machines must have one hardware class; this catalogue has 5"), message);
     }
 }

@@ -156,9 +156,10 @@ class MeasuredNetworkTest {
         assertRefused(",a,b,c\na,0,1,2\nb,1,0,3\nc,2,3\n", "line 4: the matrix is not square");
         assertRefused("a,b,1\nb,c,1\n", "there is no delay above 0 for 2 pairs: a to c, c to a");
         assertRefused("a,b,1\na,b,2\n", "line 2: the delay from a to b was given before as 1.0");
-        assertRefused("from,to,delay\na,b,\"1,230.5\"\n", "line 2: \"1,230.5\" is no delay; write a number without");
-        assertRefused(",a,b\na,0,slow\nb,1,0\n", "line 2: \"slow\" is no delay");
-        assertRefused("", "there is no row in it");
+        assertRefused(
+                "from,to,delay\na,b,\"1,230.5\"\n", "line 2: \"1,230.5\" is not a valid delay; write a number without");
+        assertRefused(",a,b\na,0,slow\nb,1,0\n", "line 2: \"slow\" is not a valid delay");
+        assertRefused("", "the table has no rows");
         assertRefused("a,b,-3\n", "line 1: the delay \"-3\" between two hosts is not above 0");
     }
 
@@ -197,7 +198,7 @@ class MeasuredNetworkTest {
                         InvalidInputException.class,
                         () -> scenario("{preset: omerta, nodes: 3, overlay: {type: file, path: links.txt}}"))
                 .getMessage()
-                .contains("there is no link in it"));
+                .contains("the file has no links"));
     }
 
     private void assertRefused(String table, String message) {

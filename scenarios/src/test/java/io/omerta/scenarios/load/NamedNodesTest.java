@@ -101,11 +101,11 @@ class NamedNodesTest {
         String churn = "faults=[{type: recorded-churn, at: 0 s, nodes: all, file: seen.csv}]";
 
         Files.writeString(folder.resolve("seen.csv"), "a,0,30\na,50,40\n");
-        assertTrue(refusal(churn).contains("seen.csv:2: a session is a host, when it came, and when it went"));
+        assertTrue(refusal(churn).contains("seen.csv:2: a session needs a host, a start and a later end"));
         Files.writeString(folder.resolve("seen.csv"), "a,0,30\na,20,40\n");
-        assertTrue(refusal(churn).contains("\"a\" comes again before it has gone"));
+        assertTrue(refusal(churn).contains("\"a\" has overlapping sessions"));
         Files.writeString(folder.resolve("seen.csv"), "\n");
-        assertTrue(refusal(churn).contains("there is no session in it"));
+        assertTrue(refusal(churn).contains("the table has no sessions"));
     }
 
     @Test

@@ -233,7 +233,7 @@ class PluginsTest {
         Files.createDirectories(folder.resolve("empty"));
 
         assertTrue(messageOf("text.jar", "ping").contains("is neither a Java source nor a jar"));
-        assertTrue(messageOf("empty", "ping").contains("names no class that adds anything"));
+        assertTrue(messageOf("empty", "ping").contains("registers no extension"));
     }
 
     @Test
@@ -245,7 +245,7 @@ class PluginsTest {
                 () -> ScenarioLoader.loadText(
                         "test.yaml", text("empty", "ping"), folder, List.of("report.notes+=a note")));
 
-        assertTrue(String.valueOf(refusal.getMessage()).contains("names no class that adds anything"));
+        assertTrue(String.valueOf(refusal.getMessage()).contains("registers no extension"));
     }
 
     @Test
@@ -258,8 +258,9 @@ class PluginsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "System.nanoTime() % 1000|another trace the second time: a plug-in uses a clock",
-                "java.util.Map.of(new Object(), 1).hashCode() & 1023|another trace the second time: a plug-in uses a clock",
+                "System.nanoTime() % 1000|the second trace differed: a plug-in uses the system clock",
+                "java.util.Map.of(new Object(), 1).hashCode() & 1023|the second trace differed: a plug-in"
+                        + " uses the system clock",
                 "-5|that is before now",
                 "new Object() { long x() { throw new NoSuchMethodError(\"gone()\"); } }.x()|built for another version",
                 "(network.kernel().now() > 2000000000L ? 1 / 0 : 5)|/ by zero"
@@ -286,7 +287,7 @@ class PluginsTest {
                   controls: [{variant: open, without: anything}]
                 """);
 
-        assertTrue(said.contains("another trace the second time"), said);
+        assertTrue(said.contains("the second trace differed"), said);
     }
 
     /** @param gap expression in Java for the nanoseconds by which beats are late */

@@ -131,7 +131,7 @@ class ScenarioErrorsTest {
                         "test.yaml:3:84: error: the path between node_2 and node_1 is given twice"),
                 Arguments.of(
                         NETWORK + ", links: [{from: node_1, to: node_1, loss: 0}]}\n",
-                        "test.yaml:3:66: error: a path leads from a node to another one"),
+                        "test.yaml:3:66: error: a path needs two different nodes"),
                 Arguments.of(
                         Examples.MINIMAL + "faults: [{type: slow, at: 1 s, duration: 1 s, nodes: {count: 700},"
                                 + " processing_delay: 1 s}]\n",
@@ -156,13 +156,13 @@ class ScenarioErrorsTest {
                         "test.yaml:7:10: error: workload.stamp must be"),
                 Arguments.of(
                         Examples.MINIMAL + ENDLESS_CHURN,
-                        "test.yaml:7:9: error: faults[0] goes on for ever, and this workload ends only when"),
+                        "test.yaml:7:9: error: faults[0] never ends, and this workload runs until no events remain"),
                 Arguments.of(
                         Examples.MINIMAL.replace("gossip", "block-propagation") + ENDLESS_CHURN,
-                        "test.yaml:7:9: error: faults[0] goes on for ever"),
+                        "test.yaml:7:9: error: faults[0] never ends"),
                 Arguments.of(
                         Examples.MINIMAL.replace("gossip", "sessions\n  sessions: 1") + ENDLESS_CHURN,
-                        "test.yaml:8:9: error: faults[0] goes on for ever"),
+                        "test.yaml:8:9: error: faults[0] never ends"),
                 Arguments.of(
                         Examples.CHANGED_PROTOCOL.replace("amount and, with", "amounts, with"),
                         "test.yaml:6:42: error: transaction 00 does not hold this text; protocol/00_escrow_lock"),

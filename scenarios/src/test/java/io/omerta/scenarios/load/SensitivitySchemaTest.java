@@ -56,13 +56,13 @@ class SensitivitySchemaTest {
 
     @Test
     void aMethodNeedsMetrics() {
-        assertProblem("needs the metrics that it is about", "sweep.metrics=[]");
+        assertProblem("needs a list of metrics", "sweep.metrics=[]");
     }
 
     @Test
     void whatTheMethodDoesNotReadIsRefused() {
-        assertProblem("\"rows\" means nothing to the method morris", "sweep.rows=8");
-        assertProblem("\"trajectories\" means nothing to the method sobol", "sweep.method=sobol");
+        assertProblem("\"rows\" does not apply to the method morris", "sweep.rows=8");
+        assertProblem("\"trajectories\" does not apply to the method sobol", "sweep.method=sobol");
     }
 
     @Test
@@ -77,7 +77,7 @@ class SensitivitySchemaTest {
 
     @Test
     void axesDoNotGoWithAMethod() {
-        assertProblem("does not go with", "sweep.axes=[{key: economy.days, values: [10]}]");
+        assertProblem("cannot be combined with", "sweep.axes=[{key: economy.days, values: [10]}]");
     }
 
     private static void assertProblem(String expected, String override) {

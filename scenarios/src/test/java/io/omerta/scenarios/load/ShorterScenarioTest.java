@@ -71,7 +71,7 @@ class ShorterScenarioTest {
     void boundsWithAndWithoutUnitsDoNotMix() {
         assertTrue(Examples.messageOf(
                         NETWORK + "workload: {type: ping}\nexpect: [{metric: a, at_least: 1, at_most: 2 s}]\n")
-                .contains("expect[0] gives some values with a unit and some without"));
+                .contains("expect[0] mixes values with and without units"));
     }
 
     @Test
@@ -109,7 +109,7 @@ class ShorterScenarioTest {
         assertTrue(Examples.messageOf(NETWORK
                         + "workload: {type: ping}\n"
                         + "sweep: {axes: [{key: seed, values: [1, 2], with: {network.nodes: [2, 3, 4]}}]}\n")
-                .contains("\"network.nodes\" has 3 values; the setting that it goes with has 2"));
+                .contains("\"network.nodes\" has 3 values; its axis has 2"));
     }
 
     private static Expectation expectation(String text) {

@@ -276,7 +276,7 @@ class DataTablesTest {
                     """
             h,900,950 / g,500,560 ! t.csv:2: the trace lies outside the run ... origin: first
             h,1650000000000,1650000060000 ! t.csv:1 ... unit: ms
-            host,start,end / h,01/02/2024,02/02/2024 ! t.csv:2: "01/02/2024" is no time
+            host,start,end / h,01/02/2024,02/02/2024 ! t.csv:2: "01/02/2024" is not a time
             h,7,10,20 ! columns: {host: NAME
             OSLO,0,10 ! spelt in two ways
             """)

@@ -77,8 +77,8 @@ class EarlyEndsTest {
     @Test
     void variantsThatAreCutAreNamed() {
         assertEquals(
-                List.of(
-                        "Warning: in fanout-4, 2 of 2 replications ended early, the first without 9 of 20 rumours; the results are of the time until then (the duration is 10 s)"),
+                List.of("Warning: in fanout-4, 2 of 2 replications ended early, the first without 9 of 20 rumours;"
+                        + " the results cover only the time until then (the duration is 10 s)"),
                 run(Runs.GOSSIP_VARIANTS.replace("fanout: 4}", "fanout: 4, duration: 10 s}"))
                         .warnings());
     }

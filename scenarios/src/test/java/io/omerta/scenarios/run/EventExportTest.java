@@ -150,7 +150,7 @@ class EventExportTest {
                 .getMessage());
 
         assertTrue(
-                message.contains("; make room, choose another folder with --out DIR, or leave out --events"), message);
+                message.contains("; free disk space, choose another folder with --out DIR, or omit --events"), message);
     }
 
     @Test

@@ -195,7 +195,7 @@ class EverydayLifeIT {
                 "grace: 36 h|write 1 d or 2 d",
                 "grace: 31 d|30 d",
                 "founders: {fraction: 0.1}|has no founder",
-                "joins: [{nodes: all}]|none is there to invite",
+                "joins: [{nodes: all}]|none can invite",
                 "founders: [node_0], joins: [{nodes: [node_0]}]|node_0 is a founder",
                 "joins: [{nodes: [node_1], inviter: node_1}]|node_1 invites before",
                 "joins: [{nodes: [node_1], inviter: node_2}, {nodes: [node_2], at: 1 h}]|node_2 invites before",

@@ -79,8 +79,7 @@ class IdleSettingsTest {
     void aParameterThatOnlyTheBooksKnow(String name, String value, String kept) {
         RunResult idle = run(2, "workload.parameters={" + name + ": " + value + "}");
         assertEquals(
-                List.of("Warning: the parameter " + name + " has no effect: the books of money keep " + kept),
-                warnings(idle));
+                List.of("Warning: the parameter " + name + " has no effect: the ledgers use " + kept), warnings(idle));
         assertEquals(trace(run(2)), trace(idle));
     }
 
@@ -88,7 +87,7 @@ class IdleSettingsTest {
     void aParameterThatTheBooksDoNotFollow() {
         assertEquals(
                 List.of(
-                        "Warning: the parameter WITNESSES_SIGN changes the machines of sessions alone: the books of money keep 4"),
+                        "Warning: the parameter WITNESSES_SIGN changes only the sessions' state machines: the ledgers use 4"),
                 warnings(run(2, "workload.parameters={WITNESSES_SIGN: 3}")));
         assertEquals(List.of(), warnings(run(2, "workload.parameters={WITNESSES_SIGN: 4, HOUR: 1 h}")));
     }
@@ -174,11 +173,10 @@ class IdleSettingsTest {
     @Test
     void aWarmUpThatAModelDoesNotHave() {
         assertEquals(
-                List.of(
-                        "Warning: warm_up holds only for the metrics of the network: this workload counts from the beginning"),
+                List.of("Warning: warm_up applies only to network metrics: this workload measures from the start"),
                 warnings(run(1, "warm_up=1 min")));
         assertEquals(
-                List.of("Warning: warm_up has no effect: this study counts from the beginning"),
+                List.of("Warning: warm_up has no effect: this study measures from the start"),
                 IdleSettings.of(ScenarioLoader.load(Path.of("economics", "market.yaml"), List.of("warm_up=1 d"))));
         Scenario ping = ScenarioLoader.load(Path.of("network", "geo-satellite.yaml"), List.of());
         assertTrue(ping.warmUpNanos() > 0);
@@ -190,8 +188,8 @@ class IdleSettingsTest {
         Path payments = Path.of("protocol", "money-swarm.yaml");
         assertEquals(List.of(), IdleSettings.of(ScenarioLoader.load(payments, List.of())));
         assertEquals(
-                List.of(
-                        "Warning: faults have no effect: payments do not go over the network, but by workload.news and workload.dozing"),
+                List.of("Warning: faults have no effect: the payments workload does not use the network; see"
+                        + " workload.news and workload.dozing"),
                 IdleSettings.of(ScenarioLoader.load(payments, List.of("faults=[{type: crash, at: 1 h, nodes: all}]"))));
     }
 

@@ -110,8 +110,7 @@ class IdleStudySettingsTest {
                 "duration=8 d"));
 
         assertEquals(
-                List.of(
-                        "Warning: the variants a, c have the same traces and metrics: the run shows nothing of what they differ in"),
+                List.of("Warning: the variants a, c have the same traces and metrics: their differences had no effect"),
                 warnings(outcome));
     }
 

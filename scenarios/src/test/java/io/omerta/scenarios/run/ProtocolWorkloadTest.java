@@ -371,7 +371,7 @@ class ProtocolWorkloadTest {
                 "workload.parameters={SOON: fast}|which is a duration in milliseconds",
                 "workload.file=none.omt|none.omt",
                 "workload.liars=[{type: alter, nodes: all, messages: [ANSWR]}]|the protocol has no message \"ANSWR\"",
-                "workload.draw={pieces: {from: 3, to: 2}}|the greatest is below the least"
+                "workload.draw={pieces: {from: 3, to: 2}}|the maximum is below the minimum"
             })
     void whatTheProtocolDoesNotHaveIsNamed(String change, String message) {
         String said = String.valueOf(

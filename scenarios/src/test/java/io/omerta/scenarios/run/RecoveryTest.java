@@ -105,9 +105,9 @@ class RecoveryTest {
             delimiter = '|',
             textBlock =
                     """
-            faults[0].duration=forever           | a fault lasts for ever, so that nothing comes after it
-            duration=1 min                       | the run ends before that
-            workload={type: gossip, messages: 3} | only sessions can be asked to come to their end
+            faults[0].duration=forever           | a fault never ends, so the liveness phase cannot start
+            duration=1 min                       | the run ends before the liveness phase
+            workload={type: gossip, messages: 3} | a liveness phase needs sessions
             """)
     void whatCannotBeAskedIsRefused(String change, String expected) {
         InvalidInputException refused = assertThrows(InvalidInputException.class, () -> Runs.scenario(CABAL, change));

@@ -64,7 +64,7 @@ class RunComparisonTest {
         assertEquals(3, divergence.common().size());
         assertNotNull(divergence.renumbered());
         assertEquals(1_000_000_000L, divergence.renumbered().timeNanos());
-        assertTrue(divergence.numbering().contains("other numbers"), divergence.numbering());
+        assertTrue(divergence.numbering().contains("different sequence numbers"), divergence.numbering());
     }
 
     @Test
@@ -76,7 +76,7 @@ class RunComparisonTest {
         RunComparison.Divergence divergence =
                 assertFound(Runs.scenario(faults.formatted(early, late)), Runs.scenario(faults.formatted(late, early)));
 
-        assertTrue(divergence.numbering().startsWith("Nothing else differs"), divergence.numbering());
+        assertTrue(divergence.numbering().startsWith("Only the sequence numbers"), divergence.numbering());
     }
 
     @Test

@@ -140,7 +140,7 @@ class RunDirectoryTest {
                 .getMessage());
         directory.discard();
 
-        assertTrue(message.contains("nothing could be kept"), message);
+        assertTrue(message.contains("nothing could be saved"), message);
         assertEquals(List.of(), names(folder.resolve("small-gossip")));
     }
 

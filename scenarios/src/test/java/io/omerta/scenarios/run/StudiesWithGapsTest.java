@@ -38,8 +38,8 @@ class StudiesWithGapsTest {
             """;
 
     private static final String ONE_REPLICATION =
-            "Warning: what chance does is counted to the factors, and one replication cannot tell"
-                    + " how much that is; --replications 2 can";
+            "Warning: sampling noise is attributed to the factors, and one replication cannot estimate"
+                    + " it; use --replications 2 or more";
 
     @ParameterizedTest
     @CsvSource({"'sobol, rows: 8', it has no indices", "morris, between the other points alone"})
@@ -56,7 +56,7 @@ class StudiesWithGapsTest {
         assertEquals(List.of(ONE_REPLICATION), design("morris", "network.sent").warnings());
         assertEquals(
                 List.of(
-                        "Warning: a sweep with a method judges no expectations, figures or attacks; a run does",
+                        "Warning: a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does",
                         ONE_REPLICATION),
                 design("morris", "network.sent", "expect=[{metric: network.sent, at_most: 5}]")
                         .warnings());

@@ -103,7 +103,7 @@ class SwarmTest {
         String message = String.valueOf(
                 assertThrows(InvalidInputException.class, () -> swarm.draw(1)).getMessage());
 
-        assertTrue(message.contains("does not go together: network.nodes: 20; faults[0].nodes.count: 25"), message);
+        assertTrue(message.contains("are incompatible: network.nodes: 20; faults[0].nodes.count: 25"), message);
         assertTrue(message.contains("faults[0].nodes.count is 25; there are 20 nodes"), message);
     }
 
@@ -122,7 +122,7 @@ class SwarmTest {
 
         assertTrue(
                 String.valueOf(refusal.getMessage())
-                        .startsWith("variant \"long\": what the swarm draws for seed -2057059759175555328"),
+                        .startsWith("variant \"long\": the swarm settings drawn for seed -2057059759175555328"),
                 refusal::getMessage);
     }
 
@@ -148,7 +148,7 @@ class SwarmTest {
 
         assertEquals(2, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).contains("for expect[0].at_least has no effect"), warnings::toString);
-        assertTrue(warnings.get(1).contains("nothing to leave out of faults"), warnings::toString);
+        assertTrue(warnings.get(1).contains("nothing to omit from faults"), warnings::toString);
         assertEquals(List.of(), IdleSettings.of(Runs.scenario(SWARM)));
     }
 
@@ -162,7 +162,7 @@ class SwarmTest {
         List<String> warnings = IdleSettings.of(scenario);
 
         assertTrue(
-                warnings.get(0).contains("where the swarm draws network.nodes: 10, faults[0] has no node"),
+                warnings.get(0).contains("where swarm testing draws network.nodes: 10, faults[0] has no node"),
                 warnings::toString);
     }
 
@@ -189,7 +189,7 @@ class SwarmTest {
         Scenario scenario = Runs.scenario(SWARM + "duration: 1 min\n", "swarm.vary=[{key: duration, values: [9 s]}]");
 
         assertEquals(
-                List.of("the run ended without 5 rumours; the results are of the time until then"),
+                List.of("the run ended without 5 rumours; the results cover only the time until then"),
                 EarlyEnds.of(scenario, List.of("5 rumours")));
     }
 

@@ -12,7 +12,7 @@ class UnknownLeadsTest {
 
         assertEquals(
                 List.of(Warnings.note(
-                        "report.lead names gosip.t90, which this run has not; did you mean \"gossip.t90\"?")),
+                        "report.lead names gosip.t90, which this run does not have; did you mean \"gossip.t90\"?")),
                 outcome.result().warnings());
     }
 

@@ -66,8 +66,8 @@ class VariantsOwnKeysTest {
         String ofA = "expect=[{id: many, variant: a, metric: network.sent, at_least: 1}]";
         String difference = "figures: " + FIGURE.replace("{metric", "{variant: b, less: a, metric");
 
-        assertTrue(run("'expect[0].at_least': 5", ofA).notes().toString().contains("expect[0] is not judged"));
-        assertTrue(run(difference).notes().toString().contains("figures[0] is not judged"));
+        assertTrue(run("'expect[0].at_least': 5", ofA).notes().toString().contains("expect[0] is not checked"));
+        assertTrue(run(difference).notes().toString().contains("figures[0] is not checked"));
         assertEquals(List.of(), run("'expect[0].at_least': 1", ofA).notes());
     }
 

@@ -69,7 +69,7 @@ class WorkloadsUnderFaultsTest {
     @ValueSource(strings = {"mining", "block-propagation"})
     void aRunInWhichNobodyIsLeftToMineSaysSo(String type) {
         assertEquals(
-                List.of("Warning: the run ended without 5 of 5 blocks; the results are of the time until then"),
+                List.of("Warning: the run ended without 5 of 5 blocks; the results cover only the time until then"),
                 outcome("{type: " + type + ", blocks: 5}", "faults=[{type: crash, at: 0 s, nodes: all}]")
                         .result()
                         .warnings());

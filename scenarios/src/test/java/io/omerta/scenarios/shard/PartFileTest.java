@@ -151,7 +151,7 @@ class PartFileTest {
         String message = assertThrows(InvalidInputException.class, () -> FoundParts.read(List.of(folder)))
                 .getMessage();
         assertTrue(message.contains("2-of-2.part does not belong"), message);
-        assertTrue(message.contains("another content of net.yaml"), message);
+        assertTrue(message.contains("a different version of net.yaml"), message);
     }
 
     @Test
@@ -160,7 +160,7 @@ class PartFileTest {
         String message = assertThrows(InvalidInputException.class, () -> FoundParts.read(List.of(folder))
                         .requireAll())
                 .getMessage();
-        assertTrue(message.startsWith("1 of 2 replications are missing, those of part 2 of 2"), message);
+        assertTrue(message.startsWith("1 of 2 replications are missing, those of shard 2 of 2"), message);
         assertTrue(message.endsWith("omerta run a.yaml --shard 2/2"), message);
     }
 
@@ -169,6 +169,6 @@ class PartFileTest {
         Path other = Files.writeString(part("notes.part"), "hello");
         assertTrue(assertThrows(InvalidInputException.class, () -> FoundParts.read(List.of(other)))
                 .getMessage()
-                .contains("is not a part of a study"));
+                .contains("is not a shard of a study"));
     }
 }

@@ -27,8 +27,8 @@ class ShardTest {
     @CsvSource({
         "0/4, numbered from 1 to 4; add 1",
         "5/4, numbered from 1 to 4",
-        "1/0, there may be 1 to 100000 parts",
-        "1/100001, there may be 1 to 100000 parts",
+        "1/0, there may be 1 to 100000 shards",
+        "1/100001, there may be 1 to 100000 shards",
         "3, write NUMBER/COUNT",
         "-1/4, write NUMBER/COUNT",
         "99999999999/4, write NUMBER/COUNT"

@@ -84,7 +84,7 @@ public final class BlockModel implements ReplicationModel {
     private <B extends Block> B added(B block) {
         for (Block other : blocks) {
             if (other.name().equals(block.name())) {
-                throw new IllegalArgumentException("two blocks are called " + block.name());
+                throw new IllegalArgumentException("two blocks are named " + block.name());
             }
         }
         blocks.add(block);
@@ -169,7 +169,8 @@ public final class BlockModel implements ReplicationModel {
     private static long nanos(Sampler law, RandomStream stream) {
         double nanos = law.sample(stream);
         if (!(nanos >= 0)) {
-            throw new IllegalArgumentException("a time must be at least 0, but a law gave " + nanos + " ns");
+            throw new IllegalArgumentException(
+                    "a time must be at least 0, but a distribution returned " + nanos + " ns");
         }
         return (long) nanos;
     }

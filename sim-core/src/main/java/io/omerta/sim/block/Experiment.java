@@ -37,7 +37,7 @@ public record Experiment(
     public Experiment {
         if (warmUpNanos < 0 || lengthNanos <= warmUpNanos) {
             throw new IllegalArgumentException("a run of " + VirtualTime.format(lengthNanos)
-                    + " has to last longer than its" + " warm-up of " + VirtualTime.format(warmUpNanos));
+                    + " must last longer than its warm-up of " + VirtualTime.format(warmUpNanos));
         }
     }
 
@@ -124,8 +124,8 @@ public record Experiment(
                 ? List.of()
                 : List.of(new CurvePanel(
                         "lines",
-                        "Who waits",
-                        "How many wait at each block, looked at a hundred times; mean over replications.",
+                        "Queue lengths",
+                        "Queue length at each block, sampled 100 times; mean over replications.",
                         Chart.Axis.linear("virtual time", "h"),
                         Chart.Axis.linear("visitors in the line", ""),
                         at,

@@ -55,7 +55,7 @@ final class Line {
     List<Observation> observations(String name) {
         return List.of(
                 waits.mean(name + ".wait", "wait for " + name, waiting.size()),
-                new Observation(name + ".line", "mean number who wait for " + name, "", length.mean(model.now())));
+                new Observation(name + ".line", "mean queue length for " + name, "", length.mean(model.now())));
     }
 
     List<Observation> percentiles(String name) {

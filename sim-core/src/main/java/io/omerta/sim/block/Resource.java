@@ -49,11 +49,11 @@ public final class Resource implements Block {
     boolean take(Visitor visitor, int wanted) {
         if (wanted < 0) {
             throw new IllegalArgumentException(
-                    wanted + " units of " + name + " are asked for, which is less than none");
+                    wanted + " units of " + name + " were requested; the number must not be negative");
         }
         if (wanted > units) {
             throw new IllegalArgumentException(
-                    wanted + " units of " + name + " are asked for, but there are only " + units);
+                    wanted + " units of " + name + " were requested, but there are only " + units);
         }
         if (line.isEmpty() && wanted <= free()) {
             line.pass();
@@ -68,7 +68,7 @@ public final class Resource implements Block {
     void giveBack(int given) {
         if (given > taken) {
             throw new IllegalStateException(
-                    given + " units of " + name + " are given back, but only " + taken + " were taken");
+                    given + " units of " + name + " were released, but only " + taken + " were acquired");
         }
         hold(-given);
         while (!line.isEmpty() && line.first().wanted <= free()) {

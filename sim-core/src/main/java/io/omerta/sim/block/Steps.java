@@ -144,7 +144,7 @@ public final class Steps implements Block {
     public List<Observation> observations() {
         String what = "time of " + name + " from the first step to the last";
         List<Observation> all = new ArrayList<>();
-        all.add(Observation.count(name + ".done", "visits of " + name + " that have ended", times.count()));
+        all.add(Observation.count(name + ".done", "visits of " + name + " completed", times.count()));
         all.add(times.mean(name + ".time", what, underWay));
         all.addAll(times.percentiles(name + ".time", what, underWay));
         return all;

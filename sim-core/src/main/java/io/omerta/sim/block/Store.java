@@ -23,7 +23,7 @@ public final class Store implements Block {
 
     Store(BlockModel model, String name, int room) {
         if (room < 1) {
-            throw new IllegalArgumentException("store " + name + " needs room for at least 1, but has " + room);
+            throw new IllegalArgumentException("store " + name + " needs a capacity of at least 1, but has " + room);
         }
         this.model = model;
         this.name = name;
@@ -100,7 +100,7 @@ public final class Store implements Block {
     @Override
     public List<Observation> observations() {
         List<Observation> all = new ArrayList<>(takers.observations(name));
-        all.add(new Observation(name + ".stock", "mean number of things in " + name, "", stock.mean(model.now())));
+        all.add(new Observation(name + ".stock", "mean number of items in " + name, "", stock.mean(model.now())));
         all.addAll(takers.percentiles(name));
         return all;
     }

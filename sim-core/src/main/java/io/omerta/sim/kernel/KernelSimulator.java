@@ -61,7 +61,7 @@ public final class KernelSimulator extends DevsSimulator<Long> {
             throws SimRuntimeException {
         if (kernel.executed() > 0 || kernel.now() > 0) {
             throw new SimRuntimeException(
-                    "the kernel has run already: make a new kernel and simulator for each replication");
+                    "the kernel has run already: create a new kernel and simulator for each replication");
         }
         try {
             super.initialize(model, replication, cleanUp);

@@ -19,7 +19,7 @@ public final class ReplicationFailure extends RuntimeException {
         String said = message == null ? cause.getClass().getSimpleName() : message;
         for (Throwable each = cause; each != null; each = each.getCause()) {
             if (each instanceof IncompatibleClassChangeError) {
-                return said + " is not there: a plug-in was built for another version of this program; build it again";
+                return said + " is missing: a plug-in was built for another version of Omerta; rebuild it";
             }
         }
         return said;

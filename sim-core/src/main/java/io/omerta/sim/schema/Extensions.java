@@ -73,7 +73,7 @@ public final class Extensions {
                 if (other != null) {
                     throw new Unusable(
                             "two extensions declare \"" + kind.name() + "\": " + described(other) + " and "
-                                    + described(extension.getClass()) + "; rename or leave out one of them",
+                                    + described(extension.getClass()) + "; rename or remove one of them",
                             null);
                 }
                 kinds.put(kind.id(), kind);
@@ -126,7 +126,7 @@ public final class Extensions {
                 cause instanceof ExceptionInInitializerError && cause.getCause() != null ? cause.getCause() : cause;
         return new Unusable(
                 "the extension " + described(type) + " cannot be used: " + said
-                        + (otherVersion ? "; it was built for another version of this program: build it again" : ""),
+                        + (otherVersion ? "; it was built for another version of Omerta: rebuild it" : ""),
                 cause);
     }
 

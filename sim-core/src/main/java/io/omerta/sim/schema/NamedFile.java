@@ -20,7 +20,7 @@ public record NamedFile<T>(String noun, String folder, List<String> shipped, Sch
 
     /** The declaration of a value that names such a file, and becomes what is in it. */
     public SchemaNode<T> reference() {
-        return TextSchema.free("the name of a shipped " + noun + " or the path of a " + noun + " file", shipped.get(0))
+        return TextSchema.free("the name of a built-in " + noun + " or the path of a " + noun + " file", shipped.get(0))
                 .refine((name, node, reading) -> load(name, node.span(), reading));
     }
 

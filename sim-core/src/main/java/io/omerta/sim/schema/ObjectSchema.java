@@ -217,7 +217,7 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
                     fields.reading()
                             .problem(
                                     entry.keySpan(),
-                                    "\"" + key.name() + "\" does not go with \""
+                                    "\"" + key.name() + "\" cannot be combined with \""
                                             + given(meant, mapping).name() + "\" in "
                                             + fields.reading().label(),
                                     "remove one of the two");

@@ -7,15 +7,15 @@ import java.util.function.Function;
 /** Declares what every file of figures says about itself. A credit in such a file stands for a US dollar. */
 public final class SourcedFile {
     private static final Key<String> NAME =
-            Key.required("name", TextSchema.key("a machine name", "my-figures"), "Machine name of the file.");
+            Key.required("name", TextSchema.key("an identifier", "my-figures"), "Identifier of the data set.");
     private static final Key<String> TITLE =
-            Key.required("title", TextSchema.free("text", "My figures"), "One line for people.");
+            Key.required("title", TextSchema.free("text", "My figures"), "A one-line title.");
     private static final Key<String> SOURCE =
-            Key.required("source", TextSchema.free("text", "price list of a provider"), "Where the figures come from.");
+            Key.required("source", TextSchema.free("text", "price list of a provider"), "Source of the data.");
     private static final Key<String> DATE =
-            Key.required("date", TextSchema.free("text", "June 2026"), "When they were true.");
+            Key.required("date", TextSchema.free("text", "June 2026"), "Date of the data.");
     private static final Key<String> LICENCE =
-            Key.required("licence", TextSchema.free("text", "figures only"), "On which terms they may be used.");
+            Key.required("licence", TextSchema.free("text", "figures only"), "Licence of the data.");
 
     private SourcedFile() {}
 

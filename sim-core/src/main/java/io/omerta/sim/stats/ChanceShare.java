@@ -19,7 +19,7 @@ public record ChanceShare(double share, int replications) {
     public static ChanceShare of(double[][] values) {
         int replications = values[0].length;
         if (values.length < 2 || replications < 2) {
-            throw new IllegalArgumentException("chance shows only in several replications at several points");
+            throw new IllegalArgumentException("estimating noise needs several replications at several points");
         }
         Tally means = new Tally();
         Tally[] deviations = new Tally[replications];

@@ -20,7 +20,7 @@ public record Observation(String name, String label, String unit, double value, 
         kind = Objects.requireNonNullElse(kind, MetricKind.ofUnit(unit)); // older shards store none
         if (kind == MetricKind.YES_NO && (!unit.isEmpty() || value != 0 && value != 1 && !Double.isNaN(value))) {
             throw new IllegalArgumentException(
-                    name + " says yes or no, so it must be 1, 0 or NaN without a unit, but is " + value + unit
+                    name + " is a yes/no outcome, so it must be 1, 0 or NaN without a unit, but is " + value + unit
                             + "; use Observation.count or Observation.share");
         }
         if (!(unfinished >= 0 && unfinished <= 1)) {

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 /** Charts of how metrics differ from one replication to the next, which means and intervals do not show. */
 public final class MetricCharts implements ChartKinds {
     private static final Key<String> METRIC = metric("metric", "The metric whose values are shown.", "gossip.coverage");
-    private static final Key<String> X = metric("x", "The metric across.", "network.sent");
-    private static final Key<String> Y = metric("y", "The metric upwards.", "gossip.coverage");
+    private static final Key<String> X = metric("x", "The metric on the x axis.", "network.sent");
+    private static final Key<String> Y = metric("y", "The metric on the y axis.", "gossip.coverage");
 
     private static Key<String> metric(String name, String prose, String example) {
         return Key.required(name, TextSchema.free("name of a metric", example), prose);
@@ -25,7 +25,7 @@ public final class MetricCharts implements ChartKinds {
         return List.of(
                 UnionSchema.Kind.of(
                         "distribution",
-                        "The share of replications in which a metric is at most so large.",
+                        "The cumulative distribution of a metric over replications.",
                         List.of(METRIC),
                         fields -> new Distribution(fields.get(METRIC))),
                 UnionSchema.Kind.of(
@@ -69,7 +69,7 @@ public final class MetricCharts implements ChartKinds {
             return List.of(new Chart.Lines(
                     "distribution-" + metric,
                     "Distribution: " + axis.label(),
-                    "Share of replications in which it is at most so large"
+                    "Share of replications at or below each value"
                             + (sorted.length == all
                                     ? "."
                                     : ", among the " + sorted.length + " of " + all + " that have a value."),

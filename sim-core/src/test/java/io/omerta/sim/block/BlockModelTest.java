@@ -233,11 +233,11 @@ class BlockModelTest {
         model.beginWith(1, model.steps("thief").giveBack(beds));
 
         assertEquals(
-                "two blocks are called beds",
+                "two blocks are named beds",
                 assertThrows(IllegalArgumentException.class, () -> model.store("beds", 1))
                         .getMessage());
         assertEquals(
-                "1 units of beds are given back, but only 0 were taken",
+                "1 units of beds were released, but only 0 were acquired",
                 assertThrows(IllegalStateException.class, model::start).getMessage());
     }
 

@@ -215,7 +215,7 @@ final class KernelSimulatorTest {
                         new SimulatorFixture.Model(fixture.simulator, () -> {}),
                         new KernelReplication("again", 0, 10)));
         assertEquals(
-                "the kernel has run already: make a new kernel and simulator for each replication",
+                "the kernel has run already: create a new kernel and simulator for each replication",
                 refused.getMessage());
     }
 

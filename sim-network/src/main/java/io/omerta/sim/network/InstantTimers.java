@@ -24,9 +24,8 @@ final class InstantTimers {
         if (counts[node] > MOST) {
             throw new BeyondLimit(String.format(
                     Locale.ROOT,
-                    "time stands still at %s: timers of node %d have started more than %,d others of 0 s, which is the"
-                            + " most for one instant; give a length to the timeout or interval that is 0, or a very long"
-                            + " one to turn it off",
+                    "time stands still at %s: timers of node %d have started more than %,d others of 0 s, the"
+                            + " limit for one instant; make the zero timeout or interval positive, or very long to turn it off",
                     VirtualTime.format(nowNanos),
                     node,
                     MOST));

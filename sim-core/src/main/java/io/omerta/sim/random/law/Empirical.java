@@ -18,7 +18,7 @@ public final class Empirical implements Law {
     private Empirical(double[] quantiles) {
         if (quantiles.length < 2) {
             throw new IllegalArgumentException(
-                    "an empirical law needs at least two quantiles, the minimum and the maximum, but has "
+                    "an empirical distribution needs at least two quantiles, the minimum and the maximum, but has "
                             + quantiles.length);
         }
         for (int i = 0; i < quantiles.length; i++) {
@@ -36,7 +36,8 @@ public final class Empirical implements Law {
 
     /** The law of this one's values times a factor such that the mean is {@code mean}; this mean must be positive. */
     public Empirical scaledToMean(double mean) {
-        double factor = Arguments.positive("mean", mean) / Arguments.positive("mean of the empirical law", mean());
+        double factor =
+                Arguments.positive("mean", mean) / Arguments.positive("mean of the empirical distribution", mean());
         return new Empirical(
                 Arrays.stream(quantiles).map(value -> value * factor).toArray());
     }

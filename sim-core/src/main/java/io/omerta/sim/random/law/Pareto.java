@@ -21,7 +21,7 @@ public record Pareto(double scale, double shape) implements Law {
         Arguments.positive("Pareto mean", mean);
         if (!(shape > 1) || Double.isInfinite(shape)) {
             throw new IllegalArgumentException(
-                    "Pareto shape must be finite and above 1 for the law to have a mean, but is " + shape);
+                    "Pareto shape must be finite and above 1 for the distribution to have a mean, but is " + shape);
         }
         return new Pareto(mean * (shape - 1) / shape, shape);
     }

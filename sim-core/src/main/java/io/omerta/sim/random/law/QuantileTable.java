@@ -62,7 +62,7 @@ public final class QuantileTable implements Sampler {
             }
         }
         throw new IllegalArgumentException(
-                "the quantile function of " + law + " bends too sharply for a table; sample the law itself");
+                "the quantile function of " + law + " bends too sharply for a table; sample the distribution itself");
     }
 
     @Override

@@ -22,8 +22,9 @@ public record SimBlockPareto(double meanMillis, boolean wholeMillis) implements 
 
     public SimBlockPareto {
         if (!(meanMillis > LEAST_MEAN_MILLIS) || Double.isInfinite(meanMillis)) {
-            throw new IllegalArgumentException("SimBlock's Pareto law needs a mean above 5 ms, but the mean is "
-                    + meanMillis + " ms; raise the mean or choose the law pareto, lognormal, constant or empirical");
+            throw new IllegalArgumentException(
+                    "SimBlock's Pareto distribution needs a mean above 5 ms, but the mean is " + meanMillis
+                            + " ms; raise the mean or choose pareto, lognormal, constant or empirical");
         }
     }
 

@@ -56,6 +56,7 @@ class ParetoTest {
     void aMeanNeedsAShapeAboveOne() {
         String message = assertThrows(IllegalArgumentException.class, () -> Pareto.ofMean(100, 1))
                 .getMessage();
-        assertEquals("Pareto shape must be finite and above 1 for the law to have a mean, but is 1.0", message);
+        assertEquals(
+                "Pareto shape must be finite and above 1 for the distribution to have a mean, but is 1.0", message);
     }
 }

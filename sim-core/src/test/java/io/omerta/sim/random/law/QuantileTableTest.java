@@ -98,6 +98,6 @@ class QuantileTableTest {
 
         String message = assertThrows(IllegalArgumentException.class, () -> QuantileTable.of(law))
                 .getMessage();
-        assertTrue(message.endsWith("bends too sharply for a table; sample the law itself"), message);
+        assertTrue(message.endsWith("bends too sharply for a table; sample the distribution itself"), message);
     }
 }

@@ -84,8 +84,7 @@ class SimBlockParetoTest {
         String message = assertThrows(IllegalArgumentException.class, () -> new SimBlockPareto(5, true))
                 .getMessage();
         assertEquals(
-                "SimBlock's Pareto law needs a mean above 5 ms, but the mean is 5.0 ms; raise the mean or choose the law"
-                        + " pareto, lognormal, constant or empirical",
+                "SimBlock's Pareto distribution needs a mean above 5 ms, but the mean is 5.0 ms; raise the mean or choose pareto, lognormal, constant or empirical",
                 message);
     }
 }

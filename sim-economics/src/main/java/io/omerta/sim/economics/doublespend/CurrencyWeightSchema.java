@@ -18,14 +18,14 @@ public final class CurrencyWeightSchema implements StudyKinds {
             "detection",
             ProbabilitySchema.probability(),
             "0.99",
-            "Probability that a double spend is noticed, where inputs are given.");
+            "Probability that a double spend is detected, with inputs: given.");
     private static final Key<Double> THRESHOLD = Key.withDefault(
-            "threshold", ProbabilitySchema.share(), "0.5", "Part of a receiver's peers that must confirm.");
+            "threshold", ProbabilitySchema.share(), "0.5", "Share of a receiver's peers that must confirm.");
     private static final Key<Long> LATENCY = Key.withDefault(
             "latency",
             QuantitySchema.durationAtLeast(0),
             "100 ms",
-            "Time until a payment is final, where inputs are given.");
+            "Time until a payment is final, with inputs: given.");
     private static final Key<WeightStudy.Inputs> INPUTS = Key.withDefault(
             "inputs",
             ChoiceSchema.of(WeightStudy.Inputs.class),
@@ -34,7 +34,7 @@ public final class CurrencyWeightSchema implements StudyKinds {
 
     private static final UnionSchema.Kind<WeightStudy> KIND = new UnionSchema.Kind<>(
             "currency-weight",
-            "The published index of how heavy a currency a community needs.",
+            "The prototype's currency weight: an index of how much consensus a community needs.",
             ObjectSchema.of(
                     "currency-weight",
                     List.of(CONNECTIVITY, DETECTION, THRESHOLD, LATENCY, INPUTS),

@@ -16,9 +16,9 @@ public final class DetectionSchema implements StudyKinds {
             "topology",
             ChoiceSchema.of(Topology.class),
             "erdos-renyi",
-            "How peers find each other: every pair with the same probability, or newcomers preferring the well connected.");
+            "How the graph is built: each pair is linked with equal probability, or by preferential attachment.");
     public static final Key<Long> NODES =
-            Key.withDefault("nodes", new IntegerSchema(4, 2_000), "50", "How many nodes there are.");
+            Key.withDefault("nodes", new IntegerSchema(4, 2_000), "50", "Number of nodes.");
     public static final Key<List<Double>> CONNECTIVITIES = Key.withDefault(
             "connectivities",
             SettingsSchema.UNIT,
@@ -29,13 +29,14 @@ public final class DetectionSchema implements StudyKinds {
             "marking",
             ChoiceSchema.of(Marking.class),
             "first-discoverer",
-            "What fixes the time of an arrival: the first peer that has the message, as published, or the fastest way.");
+            "What determines an arrival time: the first peer to have the message, as in the prototype,"
+                    + " or the fastest path.");
     private static final Key<Long> TRIALS =
             Key.withDefault("trials", new IntegerSchema(1, 100_000), "30", "Double spends at each connectivity.");
 
     private static final UnionSchema.Kind<DetectionStudy> KIND = new UnionSchema.Kind<>(
             "double-spend-detection",
-            "How surely and how soon two conflicting payments, flooded one after the other, are noticed.",
+            "Detection rate and time for two conflicting payments that are flooded one after the other.",
             ObjectSchema.of(
                     "double-spend-detection",
                     List.of(TOPOLOGY, NODES, CONNECTIVITIES, TRIALS, MARKING),

@@ -69,25 +69,22 @@ final class DetectionTrials implements Rounds.Work {
             String at = Settings.text(study.connectivities().get(c));
             seen.add(new Observation(
                     "detection.probability." + at,
-                    "double spends noticed at connectivity " + at,
+                    "double spends detected at connectivity " + at,
                     "%",
                     100 * probability(c)));
             seen.add(new Observation(
                             "detection.time." + at,
-                            "time until noticed at connectivity " + at,
+                            "time to detection at connectivity " + at,
                             "s",
                             overDetected(seconds, c))
                     .ofFinished(detected[c], trials));
             seen.add(new Observation(
                     "detection.half." + at,
-                    "time until half of those who notice have, connectivity " + at,
+                    "median time to detection among detecting nodes, connectivity " + at,
                     "s",
                     overDetected(halfSeconds, c)));
             seen.add(new Observation(
-                    "detection.spread." + at,
-                    "nodes that notice at connectivity " + at,
-                    "%",
-                    100 * spread[c] / trials));
+                    "detection.spread." + at, "detecting nodes at connectivity " + at, "%", 100 * spread[c] / trials));
         }
         return seen;
     }
@@ -113,11 +110,11 @@ final class DetectionTrials implements Rounds.Work {
         Chart.Axis x = Chart.Axis.linear("connectivity", "");
         List<CurvePanel.Curve> noticed = new ArrayList<>();
         noticed.add(new CurvePanel.Curve(
-                "double spends noticed",
+                "double spends detected",
                 IntStream.range(0, at.length).mapToDouble(this::probability).toArray(),
                 false));
         noticed.add(new CurvePanel.Curve(
-                "nodes that notice",
+                "detecting nodes",
                 Arrays.stream(spread).map(sum -> sum / trials).toArray(),
                 false));
         if (study.topology() == Topology.ERDOS_RENYI) {
@@ -131,8 +128,8 @@ final class DetectionTrials implements Rounds.Work {
         return List.of(
                 new CurvePanel(
                         "detection",
-                        "Double spends noticed, and by how many",
-                        "Part of all double spends, and mean part of all nodes.",
+                        "Double-spend detection",
+                        "Share of double spends detected, and mean share of nodes that detect one.",
                         x,
                         Chart.Axis.linear("part", ""),
                         at,
@@ -142,8 +139,8 @@ final class DetectionTrials implements Rounds.Work {
                         false),
                 new CurvePanel(
                         "detection-time",
-                        "Time until a double spend is noticed",
-                        "Mean over the double spends that are noticed.",
+                        "Time to detect a double spend",
+                        "Mean over detected double spends.",
                         x,
                         Chart.Axis.linear("time", "s"),
                         at,

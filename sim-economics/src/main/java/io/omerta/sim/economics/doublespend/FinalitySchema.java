@@ -21,7 +21,7 @@ public final class FinalitySchema implements StudyKinds {
             "thresholds",
             SettingsSchema.UNIT,
             "[0.5, 0.6, 0.7, 0.8, 0.9]",
-            "Parts of the receiver's peers that must confirm, to compare.");
+            "Shares of the receiver's peers that must confirm, to compare.");
     private static final Key<Long> TRIALS =
             Key.withDefault("trials", new IntegerSchema(1, 100_000), "40", "Payments at each connectivity.");
     private static final Key<Long> WINDOW =
@@ -29,7 +29,7 @@ public final class FinalitySchema implements StudyKinds {
 
     private static final UnionSchema.Kind<FinalityStudy> KIND = new UnionSchema.Kind<>(
             "payment-finality",
-            "How soon enough peers of the receiver have confirmed a payment.",
+            "Time until enough of the receiver's peers have confirmed a payment.",
             ObjectSchema.of(
                     "payment-finality",
                     List.of(TOPOLOGY, NODES, CONNECTIVITIES, THRESHOLDS, TRIALS, WINDOW, MARKING),

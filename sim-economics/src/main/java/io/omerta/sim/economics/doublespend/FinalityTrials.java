@@ -123,7 +123,7 @@ final class FinalityTrials implements Rounds.Work {
         return List.of(new CurvePanel(
                 "finality",
                 "Time until a payment is final",
-                "Median over payments that become final, by the part of the receiver's peers that must confirm.",
+                "Median over payments that become final, by the share of the receiver's peers that must confirm.",
                 Chart.Axis.linear("connectivity", ""),
                 Chart.Axis.linear("median time", "s"),
                 Settings.array(study.connectivities()),

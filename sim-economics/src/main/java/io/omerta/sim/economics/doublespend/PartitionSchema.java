@@ -21,18 +21,21 @@ public final class PartitionSchema implements StudyKinds {
             "first_part",
             ProbabilitySchema.share(),
             "0.5",
-            "Part of the nodes in the first part, rounded down; both parts need two nodes.");
+            "Share of nodes on the first side, rounded down. Each side needs two nodes.");
     private static final Key<Long> ATTACKERS = Key.withDefault(
-            "attackers", new IntegerSchema(1, 100), "3", "How many spend the same coins once in each part.");
+            "attackers",
+            new IntegerSchema(1, 100),
+            "3",
+            "Number of attackers, each spending the same coins on both sides.");
     private static final Key<PartitionStudy.Spread> SPREAD = Key.withDefault(
             "spread",
             ChoiceSchema.of(PartitionStudy.Spread.class),
             "one-hop",
-            "How far a payment travels in its part: to the peers of one node, as published, or to all.");
+            "How far a payment spreads on its side: to one node's peers, as in the prototype, or to all nodes.");
 
     private static final UnionSchema.Kind<PartitionStudy> KIND = new UnionSchema.Kind<>(
             "partition-spend",
-            "Double spends while the network is in two parts, and whether they are noticed once it has healed.",
+            "Double spends during a partition, and their detection after it heals.",
             ObjectSchema.of(
                             "partition-spend",
                             List.of(NODES, CONNECTIVITY, FIRST_PART, ATTACKERS, SPREAD),
@@ -48,7 +51,7 @@ public final class PartitionSchema implements StudyKinds {
                         if (nodes != null && part != null && !bothHaveTwo(nodes.intValue(), part)) {
                             fields.problem(
                                     FIRST_PART,
-                                    "a part of " + part + " of " + nodes + " nodes leaves one side fewer than 2",
+                                    "a share of " + part + " of " + nodes + " nodes leaves one side fewer than 2",
                                     "choose one nearer to 0.5");
                         }
                     }));

@@ -33,7 +33,7 @@ public record PartitionStudy(int nodes, double connectivity, double firstPart, i
     public PartitionStudy {
         int first = Settings.partDown(firstPart, nodes);
         if (first < 2 || nodes - first < 2) {
-            throw new IllegalArgumentException("both parts need at least 2 nodes, not " + first + " and "
+            throw new IllegalArgumentException("both sides need at least 2 nodes, not " + first + " and "
                     + (nodes - first) + "; choose a first_part nearer to 0.5");
         }
     }

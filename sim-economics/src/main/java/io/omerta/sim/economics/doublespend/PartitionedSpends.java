@@ -97,11 +97,11 @@ final class PartitionedSpends implements Rounds.Work {
                 new Observation("spends.accepted", "double spends that both victims accept", "", accepted),
                 new Observation(
                         "spends.accepted.part",
-                        "part of double spends that both victims accept",
+                        "share of double spends that both victims accept",
                         "%",
                         100.0 * accepted / spends),
                 new Observation(
-                        "spends.noticed", "double spends noticed after healing", "%", 100.0 * noticed / spends));
+                        "spends.noticed", "double spends detected after healing", "%", 100.0 * noticed / spends));
     }
 
     @Override
@@ -110,10 +110,10 @@ final class PartitionedSpends implements Rounds.Work {
         distribution[accepted] = 1;
         return List.of(new CountPanel(
                 "accepted",
-                "Double spends accepted while the network is in two parts",
-                "Part of all replications, by the number of attackers who succeed.",
+                "Double spends accepted during the partition",
+                "Share of replications, by the number of successful attackers.",
                 "attackers who succeed",
-                Chart.Axis.linear("part of replications", ""),
+                Chart.Axis.linear("share of replications", ""),
                 IntStream.rangeClosed(0, study.attackers())
                         .mapToObj(Integer::toString)
                         .toList(),

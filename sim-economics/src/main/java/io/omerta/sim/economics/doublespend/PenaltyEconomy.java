@@ -141,7 +141,7 @@ final class PenaltyEconomy implements Rounds.Work {
         return new MatrixPanel(
                 id,
                 title,
-                "All trust of an attacker is valued at 1000 coins, ten times what anyone owns.",
+                "An attacker's whole trust score is valued at 1000 coins, ten times what anyone owns.",
                 "detection",
                 "penalty multiplier",
                 label,

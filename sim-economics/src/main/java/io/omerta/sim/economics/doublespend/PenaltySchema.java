@@ -13,25 +13,22 @@ import java.util.List;
 /** Declares the study of an economy in which double spends cost trust. */
 public final class PenaltySchema implements StudyKinds {
     private static final Key<Long> PEOPLE =
-            Key.withDefault("people", new IntegerSchema(1, 100_000), "100", "How many people there are.");
+            Key.withDefault("people", new IntegerSchema(1, 100_000), "100", "Number of members.");
     private static final Key<Double> ATTACKERS = Key.withDefault(
-            "attackers", ProbabilitySchema.share(), "0.05", "Part of them that double spends, rounded down.");
+            "attackers", ProbabilitySchema.share(), "0.05", "Share of members that double-spend, rounded down.");
     private static final Key<Long> ROUNDS =
-            Key.withDefault("rounds", new IntegerSchema(1, 100_000), "500", "How many rounds they live.");
+            Key.withDefault("rounds", new IntegerSchema(1, 100_000), "500", "Number of rounds.");
     private static final Key<List<Double>> DETECTIONS = Key.withDefault(
-            "detections",
-            SettingsSchema.UNIT,
-            "[0.5, 0.7, 0.9, 0.95, 0.99]",
-            "Probabilities that a double spend is noticed, to compare.");
+            "detections", SettingsSchema.UNIT, "[0.5, 0.7, 0.9, 0.95, 0.99]", "Detection probabilities to compare.");
     private static final Key<List<Double>> MULTIPLIERS = Key.withDefault(
             "multipliers",
             SettingsSchema.POSITIVE,
             "[1, 5, 10]",
-            "Trust that a double spend of 100 coins costs if it is noticed, to compare.");
+            "Penalties to compare: the trust score lost for a detected double spend of 100 coins.");
 
     private static final UnionSchema.Kind<PenaltyStudy> KIND = new UnionSchema.Kind<>(
             "double-spend-penalty",
-            "Inflation and profit in an economy where double spends are sometimes noticed and then cost trust.",
+            "Inflation and attacker profit when some double spends are detected and cost trust.",
             ObjectSchema.of(
                     "double-spend-penalty",
                     List.of(PEOPLE, ATTACKERS, ROUNDS, DETECTIONS, MULTIPLIERS),

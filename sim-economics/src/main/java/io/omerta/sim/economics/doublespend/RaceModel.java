@@ -241,9 +241,9 @@ final class RaceModel implements ReplicationModel {
         return List.of(new CurvePanel(
                 "acceptance",
                 "Double spends that both victims accept",
-                "Part of all races, by how long the victims wait after their payment came.",
+                "Share of races, by how long the victims wait after receiving their payment.",
                 Chart.Axis.linear("wait", "ms"),
-                Chart.Axis.linear("part of races", ""),
+                Chart.Axis.linear("share of races", ""),
                 Settings.array(study.waitsMillis()),
                 List.of(curve("waiting only", bothSilent), curve("waiting, then asking peers", bothConfirmed)),
                 0,

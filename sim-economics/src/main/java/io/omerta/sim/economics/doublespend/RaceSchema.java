@@ -19,7 +19,7 @@ public final class RaceSchema implements StudyKinds {
     private static final Key<Double> CONNECTIVITY = Key.withDefault(
             "connectivity", ProbabilitySchema.probability(), "0.1", "Probability that two nodes are connected.");
     private static final Key<Long> REGIONS =
-            Key.withDefault("regions", new IntegerSchema(1, 100), "4", "Number of regions, equally large.");
+            Key.withDefault("regions", new IntegerSchema(1, 100), "4", "Number of regions, of equal size.");
     private static final Key<Long> WITHIN = Key.withDefault(
             "within_region", QuantitySchema.durationAtLeast(0), "20 ms", "Mean delay of a message within a region.");
     private static final Key<Long> BETWEEN = Key.withDefault(
@@ -30,12 +30,13 @@ public final class RaceSchema implements StudyKinds {
             "eclipsed",
             ProbabilitySchema.share(),
             "0",
-            "Part of each victim's links that the attacker holds: they pass nothing on, and say what pleases it.");
+            "Share of each victim's links that the attacker controls. They forward nothing and answer in"
+                    + " its favour.");
     private static final Key<RaceStudy.Relay> RELAY = Key.withDefault(
             "relay",
             ChoiceSchema.of(RaceStudy.Relay.class),
             "both",
-            "Which payments a node passes on: both of two that conflict, or only the first it saw.");
+            "Which payments a node forwards: both conflicting ones, or only the first it received.");
     private static final Key<List<Double>> WAITS = Key.withDefault(
             "waits_ms",
             SettingsSchema.POSITIVE,
@@ -45,9 +46,9 @@ public final class RaceSchema implements StudyKinds {
             "confirmations",
             ProbabilitySchema.share(),
             "0.5",
-            "Part of its peers from which a careful victim wants to hear that they know its payment alone.");
+            "Share of its peers that must report no conflict before a careful victim accepts.");
     private static final Key<Long> TRIALS =
-            Key.withDefault("trials", new IntegerSchema(1, 100_000), "50", "Races, each on a graph of its own.");
+            Key.withDefault("trials", new IntegerSchema(1, 100_000), "50", "Number of races, each on a new graph.");
 
     private static final UnionSchema.Kind<RaceStudy> KIND = new UnionSchema.Kind<>(
             "double-spend-race",

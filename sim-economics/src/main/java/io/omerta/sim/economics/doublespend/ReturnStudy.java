@@ -72,7 +72,7 @@ public record ReturnStudy(List<Double> detections, double gain, double loss) imp
             return List.of(new CurvePanel(
                     "return",
                     "Expected return of a double spend",
-                    "In per cent of the amount, by how surely it is noticed.",
+                    "Percentage of the amount, by detection probability.",
                     Chart.Axis.linear("detection", ""),
                     Chart.Axis.linear("expected return", "%"),
                     Settings.array(study.detections),

@@ -112,7 +112,7 @@ public record WeightStudy(double connectivity, double detection, double threshol
             return List.of(
                     new Observation("currency.weight", "weight of the currency", "", weight),
                     new Observation("currency.class", "class, 1 village to 5 blockchain", "", weightClass(weight)),
-                    new Observation("currency.detection", "double spends noticed", "%", 100 * detection),
+                    new Observation("currency.detection", "double spends detected", "%", 100 * detection),
                     untilFinal);
         }
 

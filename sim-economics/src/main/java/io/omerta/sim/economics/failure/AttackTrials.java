@@ -77,7 +77,7 @@ final class AttackTrials implements Rounds.Work {
         observe(seen, "return", "return beyond honest use", "", Outcome::netReturn);
         observe(seen, "harm", "harm to honest parties", "", Outcome::harm);
         observe(seen, "trust", "attacker's trust at the end", "", Outcome::trust);
-        observe(seen, "rejected", "accusations not heard", "", Outcome::rejected);
+        observe(seen, "rejected", "accusations rejected", "", Outcome::rejected);
         observe(
                 seen,
                 "success.published",
@@ -110,13 +110,13 @@ final class AttackTrials implements Rounds.Work {
         return List.of(
                 bars(
                         "harm",
-                        "What honest parties lose to each attack",
+                        "Honest parties' loss by attack",
                         "harm",
                         outcomes.stream().mapToDouble(Outcome::harm).toArray()),
                 bars(
                         "success",
                         "Attacks that return more than honest use",
-                        "part of replications",
+                        "share of replications",
                         outcomes.stream()
                                 .mapToDouble(outcome -> outcome.netReturn > 0 ? 1 : 0)
                                 .toArray()));
@@ -126,7 +126,7 @@ final class AttackTrials implements Rounds.Work {
         return new CountPanel(
                 id,
                 title,
-                "Beside honest use of the same machine for as long, with the same luck.",
+                "Compared with honest use of the same computer for the same time, with the same random numbers.",
                 "attack",
                 Chart.Axis.linear(label, ""),
                 outcomes.stream().map(outcome -> outcome.attack.name()).toList(),

@@ -20,28 +20,29 @@ public final class HostRecord {
             new ProbabilitySchema("a probability", new Range(0.01, true, 0.999999, true));
 
     private static final Key<Double> DATACENTRE_SURVIVAL = Key.required(
-            "datacentre_survival", SURVIVAL, "Probability that a machine of a data centre lasts for an hour.");
+            "datacentre_survival", SURVIVAL, "Probability that a data centre's computer stays up for an hour.");
     private static final Key<Double> HOME_SURVIVAL = Key.optional(
             "hourly_survival",
             SURVIVAL,
-            "a Weibull law",
-            "Probability that a session goes on for another hour, however old it is.");
+            "a Weibull distribution",
+            "Probability that a computer stays online for another hour, whatever its uptime.");
     private static final Key<Double> SHAPE = Key.optional(
             "shape",
             new NumberSchema(new Range(0.1, true, 10, true)),
             "an hourly survival",
-            "Shape of the Weibull law of sessions; below 1 those that are old stay longer.");
+            "Shape of the Weibull distribution of online periods. Below 1, a longer uptime predicts a"
+                    + " longer remaining time.");
     private static final Key<Long> SCALE = Key.optional(
-            "scale", QuantitySchema.durationAtLeast(MINUTE_NANOS), "an hourly survival", "Scale of that law.");
+            "scale", QuantitySchema.durationAtLeast(MINUTE_NANOS), "an hourly survival", "Scale of that distribution.");
     private static final Key<Long> ABSENCE =
-            Key.required("mean_absence", QuantitySchema.durationAtLeast(MINUTE_NANOS), "Mean time between sessions.");
+            Key.required("mean_absence", QuantitySchema.durationAtLeast(MINUTE_NANOS), "Mean time offline.");
     private static final Key<HostSessions> HOMES = Key.required(
             "homes",
             ObjectSchema.of("sessions", List.of(HOME_SURVIVAL, SHAPE, SCALE, ABSENCE), HostRecord::sessions)
                     .withAlternatives(List.of(
                             new Alternative(List.of(HOME_SURVIVAL), List.of()),
                             new Alternative(List.of(SHAPE, SCALE), List.of()))),
-            "When a volunteer's machine is on.");
+            "Availability of a volunteer's computer.");
 
     public static final NamedFile<Hosts> FILE = new NamedFile<>(
             "host record",

@@ -21,32 +21,34 @@ public final class MachineCatalogue {
     private static final int MOST = 50;
 
     private static final Key<String> KEY =
-            Key.required("key", TextSchema.key("a machine name", "a100"), "Machine name, unique in the file.");
-    private static final Key<String> NAME = Key.required("name", TextSchema.free("a name", "A100"), "Name for people.");
+            Key.required("key", TextSchema.key("an identifier", "a100"), "Identifier, unique in the file.");
+    private static final Key<String> NAME = Key.required("name", TextSchema.free("a name", "A100"), "Display name.");
     private static final Key<Long> PRICE =
             Key.required("price", QuantitySchema.moneyAtLeast(1), "Reference price of an hour.");
-    private static final Key<Long> CAPITAL = Key.required(
-            "capital", QuantitySchema.moneyAtLeast(0), "What must be earned back in every hour of the clock.");
+    private static final Key<Long> CAPITAL =
+            Key.required("capital", QuantitySchema.moneyAtLeast(0), "Capital cost per hour, used or not.");
     private static final Key<Long> USED =
-            Key.required("used", QuantitySchema.moneyAtLeast(0), "What a used hour costs besides.");
+            Key.required("used", QuantitySchema.moneyAtLeast(0), "Running cost of a used hour.");
     private static final Key<Long> IDLE =
-            Key.required("idle", QuantitySchema.moneyAtLeast(0), "What an idle hour costs besides.");
+            Key.required("idle", QuantitySchema.moneyAtLeast(0), "Running cost of an idle hour.");
     private static final Key<OperatorCosts> DATACENTRE = Key.required(
             "datacentre",
             ObjectSchema.of(
                     "costs",
                     List.of(CAPITAL, USED, IDLE),
                     fields -> new OperatorCosts(fields.get(CAPITAL), fields.get(USED), fields.get(IDLE))),
-            "What a machine costs the operator of a data centre.");
+            "A data centre's costs for one computer.");
     private static final Key<Long> HOME = Key.required(
-            "home", QuantitySchema.moneyAtLeast(0), "What a used hour costs a volunteer, who owns the machine anyway.");
+            "home",
+            QuantitySchema.moneyAtLeast(0),
+            "Cost of a used hour to a volunteer, who already owns the computer.");
     private static final Key<Double> DEMAND_SHARE =
-            Key.required("demand_share", ProbabilitySchema.share(), "Part of all consumers that need this class.");
+            Key.required("demand_share", ProbabilitySchema.share(), "Share of consumers that need this class.");
     private static final Key<Double> HOME_SHARE =
-            Key.required("home_share", ProbabilitySchema.share(), "Part of all volunteers that own one.");
+            Key.required("home_share", ProbabilitySchema.share(), "Share of volunteers that own one.");
 
     private static final SchemaNode<MachineClass> ONE = ObjectSchema.of(
-            "a class of machine",
+            "a hardware class",
             List.of(KEY, NAME, PRICE, DATACENTRE, HOME, DEMAND_SHARE, HOME_SHARE),
             fields -> new MachineClass(
                     fields.get(KEY),
@@ -57,13 +59,13 @@ public final class MachineCatalogue {
                     fields.get(DEMAND_SHARE),
                     fields.get(HOME_SHARE)));
     private static final Key<List<MachineClass>> CLASSES =
-            Key.required("classes", new ListSchema<>("classes of machine", ONE, 1, MOST), "The classes.");
+            Key.required("classes", new ListSchema<>("hardware classes", ONE, 1, MOST), "The hardware classes.");
 
     public static final NamedFile<List<MachineClass>> FILE = new NamedFile<>(
-            "machine catalogue",
+            "hardware catalogue",
             "machines",
             List.of("gpu-rental-2026", "omerta", "published-cloud"),
-            SourcedFile.of("a machine catalogue", List.of(CLASSES), fields -> fields.get(CLASSES))
+            SourcedFile.of("a hardware catalogue", List.of(CLASSES), fields -> fields.get(CLASSES))
                     .checking(MachineCatalogue::check));
 
     /** The only class of a catalogue, for studies of one. */
@@ -73,7 +75,7 @@ public final class MachineCatalogue {
         }
         reading.problem(
                 node.span(),
-                reading.label() + " must have one class of machine; this catalogue has " + classes.size(),
+                reading.label() + " must have one hardware class; this catalogue has " + classes.size(),
                 "\"published-cloud\" has one");
         return null;
     });
@@ -88,7 +90,7 @@ public final class MachineCatalogue {
         Set<String> keys = new LinkedHashSet<>();
         for (MachineClass one : classes) {
             if (!keys.add(one.key())) {
-                fields.problem(CLASSES, "duplicate class of machine \"" + one.key() + "\"", "");
+                fields.problem(CLASSES, "duplicate hardware class \"" + one.key() + "\"", "");
             }
         }
         Shares.check(

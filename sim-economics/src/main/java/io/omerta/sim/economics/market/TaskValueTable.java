@@ -17,11 +17,15 @@ public final class TaskValueTable {
     private static final int MOST = 100;
 
     private static final Key<String> NAME =
-            Key.required("name", TextSchema.free("a name", "precomputation"), "What is done.");
+            Key.required("name", TextSchema.free("a name", "precomputation"), "Description of the task.");
     private static final Key<Long> HUMAN = Key.required(
-            "human", QuantitySchema.moneyAtLeast(0), "What an hour is worth to people; 0 ucr if they do not.");
+            "human",
+            QuantitySchema.moneyAtLeast(0),
+            "Value of an hour to human consumers; 0 ucr if they have no such task.");
     private static final Key<Long> MACHINE = Key.required(
-            "machine", QuantitySchema.moneyAtLeast(0), "What an hour is worth to machines; 0 ucr if they do not.");
+            "machine",
+            QuantitySchema.moneyAtLeast(0),
+            "Value of an hour to automated consumers; 0 ucr if they have no such task.");
     private static final SchemaNode<Task> ONE = ObjectSchema.of(
             "a task",
             List.of(NAME, HUMAN, MACHINE),
@@ -29,7 +33,7 @@ public final class TaskValueTable {
     private static final Key<List<Task>> TASKS = Key.required(
             "tasks",
             new ListSchema<>("tasks", ONE, 1, MOST),
-            "The tasks, all equally frequent, by the value of an hour of the dearest class of machine.");
+            "The tasks, all equally frequent. Values are per hour of the most expensive hardware class.");
 
     public static final NamedFile<TaskLadder> FILE = new NamedFile<>(
             "task table",
@@ -45,7 +49,7 @@ public final class TaskValueTable {
         if (tasks != null
                 && (tasks.stream().allMatch(task -> task.humanMicros() == 0)
                         || tasks.stream().allMatch(task -> task.machineMicros() == 0))) {
-            fields.problem(TASKS, "people and machines need one task each that is worth something", "");
+            fields.problem(TASKS, "human and automated consumers each need a task with a value above 0", "");
         }
     }
 }

@@ -71,9 +71,8 @@ final class Ledger {
     /** Of two amounts that are not negative. The greatest long is refused too: it is what a greater number is rounded to. */
     static long sum(long micros, long moreMicros) {
         if (moreMicros >= Long.MAX_VALUE - micros) {
-            throw new BeyondLimit(
-                    "more than 9.2e12 coins were minted or have passed through one account, which cannot be counted;"
-                            + " lower economy.money.mint_factor or opening_stock");
+            throw new BeyondLimit("more than 9.2e12 coins were minted or have passed through one account, which would"
+                    + " overflow; lower economy.money.mint_factor or opening_stock");
         }
         return micros + moreMicros;
     }

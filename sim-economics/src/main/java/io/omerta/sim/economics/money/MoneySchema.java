@@ -10,12 +10,12 @@ import java.util.List;
 /** Declares the constants of money; what the documents do not say is ours. */
 public final class MoneySchema {
     private static final Key<Double> MINT_FACTOR = Key.withDefault(
-            "mint_factor", new NumberSchema(Range.atLeast(0)), "1", "Factor on what the documents mint each day.");
+            "mint_factor", new NumberSchema(Range.atLeast(0)), "1", "Multiplier on the prototype's daily minting.");
     private static final Key<Double> OPENING_STOCK = Key.withDefault(
             "opening_stock",
             new NumberSchema(Range.atLeast(0)),
             "100",
-            "Coins for each inhabitant that the exchange has on the first day.");
+            "The exchange's initial stock of coins per member.");
     private static final Key<Double> STOCK_DAYS = Key.withDefault(
             "stock_days",
             new NumberSchema(Range.atLeast(0)),
@@ -25,36 +25,45 @@ public final class MoneySchema {
             "amount_k",
             new NumberSchema(Range.atLeast(0)),
             "0.2",
-            "How much more of a large transfer is burnt, for each power of ten of its size.");
+            "Extra share of a large transfer that is burnt, per power of ten of its size.");
     private static final Key<Double> LEAST_LEFT = Key.withDefault(
             "least_left",
             new NumberSchema(Range.UNIT),
             "0.1",
-            "Nobody sells coins if less than this part of them is left.");
+            "Members do not sell coins if less than this share survives the burn.");
     private static final Key<Double> RUNWAY_DAYS = Key.withDefault(
-            "runway_days", new NumberSchema(Range.above(0)), "90", "Coins that last longer than this are hoarded.");
+            "runway_days",
+            new NumberSchema(Range.above(0)),
+            "90",
+            "Coins beyond this many days of spending count as hoarded.");
     private static final Key<Double> HOARDING_WEIGHT = Key.withDefault(
             "hoarding_weight",
             new NumberSchema(Range.atLeast(0)),
             "1",
-            "By how much hoarding counts against the share of the mint.");
+            "Weight of the hoarding penalty on a member's share of minted coins.");
     private static final Key<Double> EXEMPT_AGE_DAYS = Key.withDefault(
-            "exempt_age_days", new NumberSchema(Range.atLeast(0)), "30", "Age up to which nobody hoards.");
+            "exempt_age_days",
+            new NumberSchema(Range.atLeast(0)),
+            "30",
+            "Age up to which an identity is exempt from the hoarding penalty.");
     private static final Key<Double> EXEMPT_EARNINGS = Key.withDefault(
-            "exempt_earnings", new NumberSchema(Range.atLeast(0)), "100", "Earnings up to which nobody hoards, coins.");
+            "exempt_earnings",
+            new NumberSchema(Range.atLeast(0)),
+            "100",
+            "Earnings up to which an identity is exempt from the hoarding penalty, in coins.");
     private static final Key<Double> WORK_COST = Key.withDefault(
             "work_cost",
             new NumberSchema(Range.atLeast(0)),
             "0.1",
-            "What an hour of a plain machine costs who lets it work, coins.");
+            "A provider's cost for an hour of a standard computer, in coins.");
     private static final Key<Double> TRUST_PRICE = Key.withDefault(
             "trust_price",
             new NumberSchema(Range.atLeast(0)),
             "10",
-            "Coins to be paid for each unit of trust by who has to make good a loss that his trust does not cover.");
+            "Coins owed per unit of loss that an identity's trust score does not cover.");
 
     public static final SchemaNode<MoneyParameters> ROOT = ObjectSchema.of(
-            "constants of money",
+            "money parameters",
             List.of(
                     MINT_FACTOR,
                     OPENING_STOCK,

@@ -96,7 +96,7 @@ final class Ledger {
     <H extends Holder> H open(Function<Integer, H> numbered) {
         if (accounts.size() == ACCOUNTS_MAX) {
             throw new BeyondLimit(
-                    "the economy has more than " + ACCOUNTS_MAX + " identities; use fewer members or names");
+                    "the economy has more than " + ACCOUNTS_MAX + " identities; use fewer members or Sybil identities");
         }
         H holder = numbered.apply(accounts.size());
         accounts.add(holder);

@@ -59,7 +59,7 @@ public final class NodesSchema implements StudyKinds {
     private static final Key<SupplySpec> SUPPLY =
             Key.withDefault("supply", SupplyKinds.UNION, "{type: treasury}", "How money reaches members.");
     private static final Key<List<Written<GroupSpec>>> GROUPS =
-            Key.required("groups", Written.list("groups", GroupSpec.SCHEMA, 1, 32), "Who takes part.");
+            Key.required("groups", Written.list("groups", GroupSpec.SCHEMA, 1, 32), "The groups of members.");
     private static final Key<Cloud.Spec> CLOUD =
             Key.withDefault("cloud", Cloud.SCHEMA, "{}", "The cloud, which serves whatever members do not.");
     private static final Key<CreditExchange.Spec> EXCHANGE = Key.optional(

@@ -13,17 +13,17 @@ public final class LeversSchema {
             "payment_k",
             new NumberSchema(Range.above(0)),
             "0.1",
-            "How fast the share of a payment that a provider keeps grows with its trust.");
+            "How fast a provider's share of a payment grows with its trust score.");
     private static final Key<Double> TRANSFER_K = Key.withDefault(
             "transfer_k",
             new NumberSchema(Range.above(0)),
             "0.01",
-            "How much trust matters for what a transfer of coins loses.");
+            "How strongly the trust score affects the burn on a transfer.");
     private static final Key<Double> ISOLATION_THRESHOLD = Key.withDefault(
             "isolation_threshold",
             new NumberSchema(Range.UNIT),
             "0.9",
-            "Part of its trade within itself from which a group is suspected.");
+            "Share of internal trade from which a cluster is suspected.");
     private static final Key<Double> TRANSACTION_TAU = Key.withDefault(
             "transaction_tau_days",
             new NumberSchema(Range.above(0)),
@@ -31,7 +31,7 @@ public final class LeversSchema {
             "E-folding time of the credit of a transaction, days.");
 
     public static final SchemaNode<Levers> ROOT = ObjectSchema.of(
-            "levers of policy",
+            "policy parameters",
             List.of(PAYMENT_K, TRANSFER_K, ISOLATION_THRESHOLD, TRANSACTION_TAU),
             fields -> new Levers(
                     fields.get(PAYMENT_K),

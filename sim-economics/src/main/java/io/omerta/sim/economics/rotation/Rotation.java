@@ -85,15 +85,15 @@ final class Rotation implements Rounds.Work {
                 new Observation("wealth.delivered", "coins that reach the puppets", "", delivered),
                 new Observation("trust.before", "trust of a puppet before", "", built),
                 new Observation("trust.after", "trust of the best puppet after", "", bestTrust()),
-                new Observation("circular", "circular part of all transfers", "", wallets.circularRatio()),
-                new Observation("evaded", "evades its past", "%", bestTrust() > EVADED_FROM ? 100 : 0));
+                new Observation("circular", "circular share of all transfers", "", wallets.circularRatio()),
+                new Observation("evaded", "escapes its reputation", "%", bestTrust() > EVADED_FROM ? 100 : 0));
     }
 
     @Override
     public List<Panel> panels() {
         return List.of(new CountPanel(
                 "wealth",
-                "Where the wealth ends",
+                "Destination of the wealth",
                 "Coins out of 100 000.",
                 "coins",
                 Chart.Axis.linear("coins", ""),

@@ -15,17 +15,17 @@ final class Comparison {
         return List.of(
                 new Observation(
                         "policy.effect.gini",
-                        "Gini of trust with policy less the same without",
+                        "Gini of trust, with policy minus without",
                         "",
                         with.today().gini() - without.today().gini()),
                 new Observation(
                         "policy.effect.trust",
-                        "mean trust with policy less the same without",
+                        "mean trust, with policy minus without",
                         "",
                         with.today().meanTrust() - without.today().meanTrust()),
                 new Observation(
                         "policy.effect.earned",
-                        "what honest providers earn with policy over the same without",
+                        "honest providers' earnings, ratio with policy to without",
                         "",
                         earned(with) / earned(without)));
     }
@@ -40,35 +40,35 @@ final class Comparison {
                 new Recovery(attack.history(), honest.history()).observation(),
                 difference(
                         "attack.trust",
-                        "trust of attackers less what honest work earns them",
+                        "attackers' trust minus that from honest work",
                         Role.ATTACKER,
                         attack,
                         honest,
                         Society::trust),
                 ratio(
                         "attack.trust.ratio",
-                        "trust of attackers over what honest work earns them",
+                        "attackers' trust relative to honest work",
                         Role.ATTACKER,
                         attack,
                         honest,
                         Society::trust),
                 difference(
                         "attack.wealth",
-                        "coins of attackers less what honest work earns them",
+                        "attackers' coins minus those from honest work",
                         Role.ATTACKER,
                         attack,
                         honest,
                         Comparison::wealth),
                 ratio(
                         "attack.wealth.ratio",
-                        "coins of attackers over what honest work earns them",
+                        "attackers' coins relative to honest work",
                         Role.ATTACKER,
                         attack,
                         honest,
                         Comparison::wealth),
                 ratio(
                         "attack.honest_wealth.ratio",
-                        "coins of honest providers over what they are without the attack",
+                        "honest providers' coins relative to no attack",
                         Role.PROVIDER,
                         attack,
                         honest,

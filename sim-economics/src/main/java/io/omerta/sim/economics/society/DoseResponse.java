@@ -61,10 +61,10 @@ record DoseResponse(Doses doses, double[] responses) {
         String unit = doses.response() == Doses.Response.RETURN ? "coins" : "";
         double least = responses[0];
         double most = responses[responses.length - 1];
-        seen.add(new Observation("attack.dose.least", what + " at the least " + doses.label(), unit, least));
-        seen.add(new Observation("attack.dose.most", what + " at the most " + doses.label(), unit, most));
+        seen.add(new Observation("attack.dose.least", what + " at minimum " + doses.label(), unit, least));
+        seen.add(new Observation("attack.dose.most", what + " at maximum " + doses.label(), unit, most));
         seen.add(new Observation(
-                "attack.dose.gain", what + " at the most less at the least " + doses.label(), unit, most - least));
+                "attack.dose.gain", what + " at maximum minus at minimum " + doses.label(), unit, most - least));
         seen.add(new Observation(
                 "attack.dose.largest",
                 what + ", largest at any " + doses.label(),
@@ -73,12 +73,12 @@ record DoseResponse(Doses doses, double[] responses) {
         if (doses.response() == Doses.Response.RETURN) {
             seen.add(new Observation(
                     "attack.break_even",
-                    "least " + doses.label() + " from which the attack pays",
+                    "minimum " + doses.label() + " at which the attack pays",
                     doses.unit(),
                     breakEven()));
             seen.add(new Observation(
                     "attack.unprofitable_until",
-                    "most " + doses.label() + " of those tried with which the attack does not pay",
+                    "maximum tested " + doses.label() + " at which the attack does not pay",
                     doses.unit(),
                     unprofitableUntil()));
         }
@@ -87,8 +87,8 @@ record DoseResponse(Doses doses, double[] responses) {
 
     private String what() {
         return switch (doses.response()) {
-            case RETURN -> "return for each attacker";
-            case LOST_TRUST -> "part of trust lost by each victim";
+            case RETURN -> "return per attacker";
+            case LOST_TRUST -> "share of trust lost by each victim";
         };
     }
 
@@ -125,7 +125,8 @@ record DoseResponse(Doses doses, double[] responses) {
         return new CurvePanel(
                 "dose",
                 capitalised(what()) + " by " + doses.label(),
-                "Beside honest use of the same machines with the same luck; above the dashed line the attack has an effect.",
+                "Compared with honest use of the same computers, with the same random numbers. Above the"
+                        + " dashed line the attack has an effect.",
                 Axis.linear(doses.label(), doses.unit()),
                 Axis.linear(what(), doses.response() == Doses.Response.RETURN ? "coins" : ""),
                 Settings.array(doses.values()),

@@ -22,7 +22,7 @@ public record Doses(String label, String unit, List<Double> values, Response res
     public Doses {
         values = List.copyOf(values);
         if (values.size() < 2) {
-            throw new IllegalArgumentException("a dependence needs at least two values, not " + values);
+            throw new IllegalArgumentException("a dose-response curve needs at least two values, not " + values);
         }
     }
 }

@@ -25,7 +25,7 @@ public final class EconomyRulesSchema {
             ChoiceSchema.of("published", EconomyRules.PUBLISHED, "connected", EconomyRules.CONNECTED);
 
     private static final Key<EconomyRules> BASE = Key.withDefault(
-            "base", PRESETS, "published", "Where the rules that are not given come from: published or connected.");
+            "base", PRESETS, "published", "Defaults for the other rules: published (the prototype's) or connected.");
     private static final Key<AgeRule> AGE = Key.optional(
             "age",
             ChoiceSchema.of(AgeRule.class),
@@ -35,33 +35,33 @@ public final class EconomyRulesSchema {
             "clusters",
             ChoiceSchema.of(EconomyRules.Clusters.class),
             ABSENCE,
-            "How rings are found: by mutual pairs, by how little a component trades with others (isolation), or so that"
-                    + " besides only trade with others earns trust (outside-trade).");
+            "How collusion rings are detected: by mutual pairs, or by how little a component trades with"
+                    + " others (isolation). With outside-trade, in addition, only external trade earns trust.");
     private static final Key<EconomyRules.Coinage> COINS = Key.optional(
             "coins",
             ChoiceSchema.of(EconomyRules.Coinage.class),
             ABSENCE,
-            "Whether coins are conserved; where they are open nobody is debited and none are transferred.");
+            "Whether coins are conserved. With open, no account is debited and no coins are transferred.");
     private static final Key<EconomyRules.Wiring> LEVERS = Key.optional(
             "levers",
             ChoiceSchema.of(EconomyRules.Wiring.class),
             ABSENCE,
-            "Whether the economy reads the levers of policy.");
+            "Whether the policy parameters affect the economy.");
     private static final Key<TransferBurn> TRANSFER_BURN = Key.optional(
             "transfer_burn",
             ChoiceSchema.of(TransferBurn.class),
             ABSENCE,
-            "Which way the burn of transfers moves when its lever is raised; it falls as published.");
+            "Whether the burn on transfers rises or falls with its policy parameter. In the prototype it falls.");
     private static final Key<AmountBurn> AMOUNT_BURN = Key.optional(
             "amount_burn",
             ChoiceSchema.of(AmountBurn.class),
             ABSENCE,
-            "Whether the burn of large transfers looks at each alone or at their sum over a month.");
+            "Whether the burn on large transfers depends on each transfer or on their monthly total.");
     private static final Key<HoardingRule> HOARDING = Key.optional(
             "hoarding",
             ChoiceSchema.of(HoardingRule.class),
             ABSENCE,
-            "What counts against hoarding: purchases, or all that leaves an account (outflow).");
+            "What counts as spending in the hoarding test: purchases, or all outflow.");
     private static final Key<DonationRule> DONATIONS = Key.optional(
             "donations",
             ChoiceSchema.of(DonationRule.class),
@@ -71,18 +71,18 @@ public final class EconomyRulesSchema {
             "governance",
             ChoiceSchema.of(EconomyRules.Governance.class),
             ABSENCE,
-            "Who decides on changes: the controller, or a vote that weighs trust; it needs wired levers.");
+            "Who changes policy: the controller, or a trust-weighted vote, which needs levers: wired.");
 
     private static final Key<Testimony> TESTIMONY = Key.optional(
             "testimony",
             ChoiceSchema.of(Testimony.class),
             ABSENCE,
-            "What the words of others do: all add up, or only the weightiest accusation counts.");
+            "How assertions affect a trust score: all add up, or only the strongest accusation counts.");
     private static final Key<Liability> LIABILITY = Key.optional(
             "liability",
             ChoiceSchema.of(Liability.class),
             ABSENCE,
-            "What becomes of losses that trust does not cover: they are forgiven, or paid from a surety (covered).");
+            "Whether losses that trust does not cover are forgiven, or paid from a surety (covered).");
     private static final Key<Views> VIEWS = Key.optional(
             "views",
             ChoiceSchema.of(Views.class),
@@ -94,8 +94,8 @@ public final class EconomyRulesSchema {
             "shortfall",
             ChoiceSchema.of(EconomyRules.Shortfall.class),
             ABSENCE,
-            "What becomes of the price of work that an inspection finds missing: the provider has kept it, or it is refunded,"
-                    + " also for the sales that nobody inspected.");
+            "Whether a provider keeps the payment for work that an inspection finds missing, or refunds"
+                    + " it, for uninspected sales too.");
 
     public static final SchemaNode<EconomyRules> ROOT = new EitherSchema<EconomyRules>(List.of(
             new Form<>(Shape.TEXT, PRESETS),

@@ -32,7 +32,7 @@ record Recovery(SocietyHistory attack, SocietyHistory honest) {
         List<Aftermath> all = aftermaths();
         return new Observation(
                         "attack.recovery",
-                        "days after an attack until honest parties are as well off as without it",
+                        "days until honest parties recover from an attack",
                         "d",
                         all.stream().mapToDouble(Aftermath::days).max().orElse(Double.NaN))
                 .ofFinished(all.stream().filter(Aftermath::isOver).count(), all.size());

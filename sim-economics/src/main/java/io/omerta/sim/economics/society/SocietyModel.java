@@ -93,7 +93,7 @@ final class SocietyModel implements ReplicationModel {
         String wrong = run.imbalance();
         return List.of(new ReplicationFindings.Check(
                 "coins-are-conserved",
-                "what was minted and not burnt is what all hold, every day",
+                "every day, total balances equal coins minted minus coins burnt",
                 wrong == null,
                 wrong == null ? "the accounts balance on all " + days.completed() + " days" : wrong));
     }

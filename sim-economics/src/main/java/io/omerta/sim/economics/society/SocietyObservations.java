@@ -39,47 +39,44 @@ final class SocietyObservations {
         add("trust.mean", "mean trust, last day", run.today().meanTrust());
         add(
                 "cluster.prevalence",
-                "part in suspected clusters, last day",
+                "share in suspected clusters, last day",
                 run.today().clusterPrevalence());
         double[] failure = run.history().of(Series.VERIFICATION_FAILURE);
-        add("verification.failure", "part of verified trades that failed, last day", failure[failure.length - 1]);
+        add("verification.failure", "share of verified trades that failed, last day", failure[failure.length - 1]);
         add(
                 "verification.failure.month",
-                "part of verified trades that failed, mean of the last 30 days",
+                "share of verified trades that failed, mean of the last 30 days",
                 lately(failure));
         double[] hoarding = run.history().of(Series.HOARDING);
-        add("hoarding.prevalence", "part that counts as hoarding, last day", hoarding[hoarding.length - 1]);
-        add("accusations.accepted", "accusations that counted", society.gate().accepted());
-        add(
-                "accusations.refused",
-                "accusations that did not count",
-                society.gate().refused());
+        add("hoarding.prevalence", "share that counts as hoarding, last day", hoarding[hoarding.length - 1]);
+        add("accusations.accepted", "accusations accepted", society.gate().accepted());
+        add("accusations.refused", "accusations rejected", society.gate().refused());
         add(
                 "detection.precision",
-                "part of those noticed who did harm",
+                "share of flagged identities that were harmful",
                 society.detection().precision());
         add(
                 "detection.recall",
-                "part of those who did harm who were noticed",
+                "share of harmful identities that were flagged",
                 society.detection().recall());
         seen.add(new Observation(
                         "detection.days",
-                        "days until those who did harm were noticed",
+                        "days to detect a harmful identity",
                         "d",
                         society.detection().days())
                 .ofFinished(society.detection().both(), society.detection().hostile()));
-        add("detection.hostile", "identities that did harm", society.detection().hostile());
+        add("detection.hostile", "harmful identities", society.detection().hostile());
         add("coins.burnt", "coins burnt", "coins", society.coins().burnt());
         add(
                 "trades.attackers",
-                "part of the work sold that attackers sold",
+                "attackers' share of the work sold",
                 society.accounts().soldByAttackers());
         add(
                 "fraud.believed",
-                "most that a victim trusted who defrauded it, as a part of what everybody together would",
+                "highest trust of a victim in its defrauder, relative to the global score",
                 society.accounts().believed());
         add("trades.made", "trades", society.made());
-        add("trades.unpaid", "trades that failed for want of coins", society.unpaid());
+        add("trades.unpaid", "trades that failed for lack of coins", society.unpaid());
     }
 
     private static double lately(double[] days) {
@@ -100,7 +97,7 @@ final class SocietyObservations {
         add("trust.theil." + name, "Theil index of trust among " + role.plural(), Inequality.theil(trust));
         add(
                 "minted." + name,
-                "part of the mint for " + role.plural(),
+                "share of minted coins for " + role.plural(),
                 sum(values(role, society.coins()::minted)) / mintedForAll());
         add("wealth.mean." + name, "mean wealth of " + role.plural(), "coins", mean(wealth));
         add(

@@ -48,8 +48,8 @@ final class SocietyPanels {
         }
         return new CurvePanel(
                 "return",
-                "What the attack has returned",
-                "What attackers have gained so far, less what the same machines gain honestly with the same luck.",
+                "Cumulative return of the attack",
+                "Attackers' gain so far, minus that of honest use of the same computers with the same random numbers.",
                 DAYS,
                 Axis.linear("return", "coins"),
                 panels.at,
@@ -72,15 +72,19 @@ final class SocietyPanels {
             }
         }
         return panel(
-                "trust", "Trust by role", "Mean trust of those who are there.", Axis.linear("mean trust", ""), curves);
+                "trust",
+                "Trust by role",
+                "Mean trust score of the identities present.",
+                Axis.linear("mean trust", ""),
+                curves);
     }
 
     private CurvePanel inequality() {
         return panel(
                 "inequality",
                 "Inequality and suspicion",
-                "Gini coefficient of trust among those who have any; part of the identities in suspected clusters and part"
-                        + " that counts as hoarding.",
+                "Gini coefficient of positive trust scores, and the shares of identities that are in"
+                        + " suspected clusters or hoarding.",
                 PURE,
                 List.of(
                         curve("Gini of trust", Series.GINI, 1),
@@ -109,9 +113,9 @@ final class SocietyPanels {
         return new CurvePanel(
                 "lorenz",
                 "Lorenz curve of trust by role",
-                "What the least trusted part of a role has of all its trust, on the last day. Consumers earn none by trade.",
-                Axis.linear("part of the identities", ""),
-                Axis.linear("part of the trust", ""),
+                "Cumulative share of a role's trust on the last day, least trusted first. Consumers earn none by trade.",
+                Axis.linear("share of identities", ""),
+                Axis.linear("share of trust", ""),
                 parts,
                 curves,
                 0,
@@ -123,8 +127,8 @@ final class SocietyPanels {
         return panel(
                 "coins",
                 "Supply of coins",
-                "What all have together, and what was minted and burnt so far. Where coins are conserved the first is the"
-                        + " difference of the others, less what the exchange has in stock.",
+                "Total balances, and coins minted and burnt so far. With conserved coins, balances equal"
+                        + " minted minus burnt minus the exchange's stock.",
                 Axis.linear("coins", ""),
                 List.of(
                         curve("supply", Series.SUPPLY, 1),
@@ -141,9 +145,9 @@ final class SocietyPanels {
         curves.add(new Curve("phase, from 0 to 1", phases(), true));
         return panel(
                 "levers",
-                "Levers of policy",
-                "Each relative to where it starts. The phases: genesis, observation from day 90, limited from day 180,"
-                        + " automatic from day 365.",
+                "Policy parameters",
+                "Each relative to its initial value. The phases: genesis, observation from day 90, limited"
+                        + " from day 180, automatic from day 365.",
                 Axis.linear("relative to the start", ""),
                 curves);
     }
@@ -180,7 +184,7 @@ final class SocietyPanels {
                 .toList();
         return new CountPanel(
                 "minted",
-                "Who was given what was minted",
+                "Recipients of minted coins",
                 "",
                 "role",
                 Axis.linear("coins", ""),

@@ -8,7 +8,7 @@ import java.util.List;
 public final class FormulaSchema implements StudyKinds {
     private static final UnionSchema.Kind<FormulaStudy> KIND = new UnionSchema.Kind<>(
             "formulas",
-            "The tables and the worked example of the documents, computed from the formulas.",
+            "The prototype's tables and worked example, computed from its formulas.",
             ObjectSchema.of("formulas", List.of(), fields -> new FormulaStudy()));
 
     @Override

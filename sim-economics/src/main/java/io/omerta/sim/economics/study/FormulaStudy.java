@@ -116,7 +116,7 @@ public final class FormulaStudy implements EconomicStudy {
                     panel(
                             "transfer-burn",
                             "Burn of a transfer by trust",
-                            Axis.logarithmic("trust of the less trusted", ""),
+                            Axis.logarithmic("trust of the less trusted party", ""),
                             TRANSFER_TRUSTS,
                             List.of(curve(
                                     "formula",
@@ -137,7 +137,7 @@ public final class FormulaStudy implements EconomicStudy {
         }
 
         private static CurvePanel panel(String id, String title, Axis x, double[] at, List<Curve> curves) {
-            return new CurvePanel(id, title, "", x, Axis.linear("part that is burnt", ""), at, curves, 0, 1, false);
+            return new CurvePanel(id, title, "", x, Axis.linear("share burnt", ""), at, curves, 0, 1, false);
         }
     }
 }

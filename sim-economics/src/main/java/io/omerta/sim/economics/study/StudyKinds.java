@@ -9,5 +9,5 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public interface StudyKinds extends Extension<EconomicStudy> {
     /** A study of any kind. */
-    SchemaNode<EconomicStudy> UNION = new OpenUnion<>("a study of the economy", "type", StudyKinds.class);
+    SchemaNode<EconomicStudy> UNION = new OpenUnion<>("an economic study", "type", StudyKinds.class);
 }

@@ -13,48 +13,48 @@ public final class TrustSchema {
             "age_rate",
             new NumberSchema(Range.atLeast(0)),
             "0.01",
-            "Trust that a day of age adds in the long run, where age adds.");
+            "Long-run trust gained per day of age, with age: adds.");
     private static final Key<Double> AGE_TAU_DAYS = Key.withDefault(
             "age_tau_days",
             new NumberSchema(Range.above(0)),
             "30",
-            "How long an identity takes to come near that rate, days.");
+            "Time constant with which an identity approaches that rate, in days.");
     private static final Key<Double> AGE_MATURITY_DAYS = Key.withDefault(
             "age_maturity_days",
             new NumberSchema(Range.above(0)),
             "90",
-            "Age from which trust is no longer derated, days, where age derates.");
+            "Age in days from which trust is no longer derated, with age: derates.");
     private static final Key<Double> BASE_CREDIT = Key.withDefault(
             "base_credit",
             new NumberSchema(Range.atLeast(0)),
             "0.1",
-            "Trust for an hour of a plain machine, perfectly served.");
+            "Trust earned for a perfectly served hour of a standard computer.");
     private static final Key<Double> PASS_QUALITY = Key.withDefault(
             "pass_quality",
             new NumberSchema(Range.UNIT),
             "0.7",
-            "Quality from which a trade earns trust; below it loses some.");
+            "Quality threshold: a trade above it earns trust, and one below it loses trust.");
     private static final Key<Double> FAILURE_PENALTY = Key.withDefault(
             "failure_penalty",
             new NumberSchema(Range.atLeast(0)),
             "0.5",
-            "Trust lost for an hour of a plain machine for each unit of quality below that.");
+            "Trust lost per standard hour and unit of quality below the threshold.");
     private static final Key<Double> ASSERTION_TAU_DAYS = Key.withDefault(
-            "assertion_tau_days", new NumberSchema(Range.above(0)), "90", "E-folding time of what was said, days.");
+            "assertion_tau_days", new NumberSchema(Range.above(0)), "90", "E-folding time of an assertion, in days.");
     private static final Key<Double> ASSERTION_RESIDUAL = Key.withDefault(
-            "assertion_residual", new NumberSchema(Range.UNIT), "0.1", "Part of what was said that never decays.");
+            "assertion_residual", new NumberSchema(Range.UNIT), "0.1", "Share of an assertion that never decays.");
     private static final Key<Double> UNSUPPORTED_FACTOR = Key.withDefault(
-            "unsupported_factor", new NumberSchema(Range.UNIT), "0.5", "What words without evidence count.");
+            "unsupported_factor", new NumberSchema(Range.UNIT), "0.5", "Weight of an assertion without evidence.");
     private static final Key<Double> CREDIBILITY_REFERENCE = Key.withDefault(
             "credibility_reference",
             new NumberSchema(Range.above(0)),
             "100",
-            "Trust at which the word of an identity counts fully.");
+            "Trust score at which an identity's assertions have full weight.");
     private static final Key<Double> WRONG_ASSERTION_PENALTY = Key.withDefault(
             "wrong_assertion_penalty",
             new NumberSchema(Range.atLeast(0)),
             "0.5",
-            "Trust lost for words that later trade contradicts.");
+            "Trust lost for an assertion that later trade contradicts.");
 
     private static final Key<Double> WINDOW_DAYS = Key.withDefault(
             "window_days",
@@ -70,15 +70,15 @@ public final class TrustSchema {
             "verification_rate",
             new NumberSchema(Range.UNIT),
             "0.1",
-            "Part of the trades of a provider that is verified.");
+            "Share of a provider's trades that are verified.");
     private static final Key<Double> LARGEST_VERIFICATION_RATE = Key.withDefault(
             "largest_verification_rate",
             new NumberSchema(Range.UNIT),
             "0.5",
-            "The same for a provider who is much accused.");
+            "Share of trades that are verified for a provider with many accusations.");
 
     public static final SchemaNode<TrustParameters> ROOT = ObjectSchema.of(
-            "constants of trust",
+            "trust parameters",
             List.of(
                     AGE_RATE,
                     AGE_TAU_DAYS,

@@ -14,15 +14,15 @@ import java.util.List;
 /** Declares the study of panels of verifiers. */
 public final class PanelSchema implements StudyKinds {
     private static final Key<Long> VERIFIERS =
-            Key.withDefault("verifiers", new IntegerSchema(1, 10_000), "50", "How many verifiers there are.");
-    private static final Key<Long> PANEL = Key.withDefault(
-            "panel", new IntegerSchema(1, 101), "5", "How many sit on a panel; not more than there are verifiers.");
+            Key.withDefault("verifiers", new IntegerSchema(1, 10_000), "50", "Number of verifiers.");
+    private static final Key<Long> PANEL =
+            Key.withDefault("panel", new IntegerSchema(1, 101), "5", "Panel size; at most the number of verifiers.");
     private static final Key<Selection> SELECTION = Key.withDefault(
             "selection",
             ChoiceSchema.of(Selection.class),
             "best-score-forgetting",
-            "How a panel is chosen: by score without memory, as published, by score with memory, or at random with trust as"
-                    + " weight or all alike.");
+            "How a panel is chosen: by score without memory, as in the prototype; by score with memory;"
+                    + " or at random, trust-weighted or uniformly.");
     private static final Key<PanelStudy.Collusion> COLLUSION = Key.withDefault(
             "collusion",
             ChoiceSchema.of(PanelStudy.Collusion.class),
@@ -32,20 +32,20 @@ public final class PanelSchema implements StudyKinds {
             "colluding",
             SettingsSchema.UNIT,
             "[0, 0.1, 0.2, 0.3, 0.4, 0.5]",
-            "Parts of the verifiers that collude and always lie, to compare.");
+            "Shares of the verifiers that collude and always lie, to compare.");
     private static final Key<Double> ERROR = Key.withDefault(
             "error", ProbabilitySchema.probability(), "0.1", "Probability that an honest verifier errs.");
     private static final Key<Double> CORRELATION = Key.withDefault(
             "correlation",
             ProbabilitySchema.probability(),
             "0",
-            "Probability that all honest members of a panel err or see right together.");
-    private static final Key<Long> SESSIONS =
-            Key.withDefault("sessions", new IntegerSchema(1, 1_000_000), "1000", "Panels at each colluding part.");
+            "Probability that the honest members of a panel are all right or all wrong together.");
+    private static final Key<Long> SESSIONS = Key.withDefault(
+            "sessions", new IntegerSchema(1, 1_000_000), "1000", "Number of panels for each colluding share.");
 
     private static final UnionSchema.Kind<PanelStudy> KIND = new UnionSchema.Kind<>(
             "verification-panels",
-            "Panels of verifiers of which some collude: how often they are wrong, and what that does to trust.",
+            "Verifier panels with colluding members: their error rate and its effect on trust scores.",
             ObjectSchema.of(
                             "verification-panels",
                             List.of(VERIFIERS, PANEL, SELECTION, COLLUSION, COLLUDING, ERROR, CORRELATION, SESSIONS),

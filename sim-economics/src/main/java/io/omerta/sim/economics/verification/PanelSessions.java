@@ -155,7 +155,7 @@ final class PanelSessions implements Rounds.Work {
         for (int i = 0; i < benches.size(); i++) {
             Bench bench = benches.get(i);
             String part = Settings.text(study.colluding().get(i));
-            String label = ", colluding part " + part;
+            String label = ", colluding share " + part;
             String wrong = study.panel() % 2 == 0 ? "panels that are wrong or tied" : "panels that are wrong";
             seen.add(new Observation(
                     "panel.captured." + part, "panels captured" + label, "%", 100.0 * bench.captured / sessions));
@@ -179,9 +179,9 @@ final class PanelSessions implements Rounds.Work {
         return List.of(new CurvePanel(
                 "capture",
                 "Panels that colluding verifiers decide",
-                "Part of all panels, by the part of the verifiers that collude.",
-                Chart.Axis.linear("colluding part", ""),
-                Chart.Axis.linear("part of panels", ""),
+                "Share of panels, by the share of verifiers that collude.",
+                Chart.Axis.linear("colluding share", ""),
+                Chart.Axis.linear("share of panels", ""),
                 at,
                 List.of(
                         new CurvePanel.Curve(

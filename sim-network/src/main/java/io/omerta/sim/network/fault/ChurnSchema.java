@@ -26,7 +26,7 @@ public final class ChurnSchema implements FaultKinds {
     private static final Key<Long> SESSION =
             Key.required("session", QuantitySchema.durationAtLeast(1), "Mean time that a node is up.");
     private static final Key<Long> ABSENCE =
-            Key.required("absence", QuantitySchema.durationAtLeast(1), "Mean time that it is away.");
+            Key.required("absence", QuantitySchema.durationAtLeast(1), "Mean time that it is down.");
     private static final Key<Double> SHAPE = Key.withDefault(
             "shape",
             new NumberSchema(new Range(0.1, true, 100, true)),
@@ -34,7 +34,10 @@ public final class ChurnSchema implements FaultKinds {
             "Shape of both Weibull distributions: 1 is exponential; measured sessions have about 0.4 to 0.6"
                     + " (Stutzbach and Rejaie, 2006).");
     private static final Key<Boolean> LOSE_DURABLE_STATE = Key.withDefault(
-            "lose_durable_state", new BooleanSchema(), "false", "Whether a node that comes back is as new.");
+            "lose_durable_state",
+            new BooleanSchema(),
+            "false",
+            "Whether a node loses its durable state each time it leaves.");
 
     private static final Key<String> FILE = Key.required(
             "file",
@@ -89,7 +92,7 @@ public final class ChurnSchema implements FaultKinds {
         return List.of(
                 FaultSchema.kind(
                         "churn",
-                        "Nodes come and go: each is up for a session and away for an absence, in turn.",
+                        "Nodes alternate between online and offline periods of random length.",
                         List.of(SESSION, ABSENCE, SHAPE, LOSE_DURABLE_STATE),
                         fields -> {
                             double shape = fields.get(SHAPE);
@@ -105,7 +108,7 @@ public final class ChurnSchema implements FaultKinds {
                         }),
                 FaultSchema.kind(
                         "recorded-churn",
-                        "Nodes come and go as the hosts of a recorded trace did: each node follows one of them.",
+                        "Nodes go online and offline as in a recorded trace. Each node follows one host.",
                         List.of(FILE, UNIT, COLUMNS, TableOptions.DECIMAL, ORIGIN, BY_NAME, LOSE_DURABLE_STATE),
                         ChurnSchema::recorded));
     }

@@ -24,26 +24,30 @@ public final class FaultSchema implements FaultKinds {
     static final Key<Long> AT =
             Key.required("at", QuantitySchema.durationAtLeast(0), "When it begins, from the start of the run.");
     static final Key<Long> DURATION = Key.withDefault(
-            "duration", QuantitySchema.durationOrForever(), "forever", "How long it lasts; without one, to the end.");
+            "duration",
+            QuantitySchema.durationOrForever(),
+            "forever",
+            "How long it lasts; by default until the run ends.");
     static final Key<NodeSelector> NODES = Key.required(
             "nodes",
             SelectorSchema.NODES,
-            "Whom it befalls: all, a list of node ids, or {region: ...}, {connection: ...}, {fraction: ...},"
-                    + " {count: ...}.");
+            "The affected nodes: all, a list of node ids, or {region: ...}, {connection: ...},"
+                    + " {fraction: ...}, {count: ...}.");
     private static final Key<InFlight> IN_FLIGHT = Key.withDefault(
             "in_flight",
             ChoiceSchema.of(InFlight.class),
             "deliver",
-            "What happens to messages already on their way when it begins.");
+            "What happens to messages in flight when it begins.");
     private static final Key<Double> PROBABILITY =
-            Key.required("probability", ProbabilitySchema.probability(), "Probability that it befalls a message.");
+            Key.required("probability", ProbabilitySchema.probability(), "Probability that a message is affected.");
 
     private static final Key<PartitionShape> SHAPE = Key.withDefault(
             "shape",
             ChoiceSchema.of(PartitionShape.class),
             "symmetric",
-            "Who cannot reach whom: symmetric, no messages between groups; one-way, none from a group to a later one;"
-                    + " bridge, none between groups except with the last; ring, each group reaches its two neighbours.");
+            "Which traffic is blocked. symmetric: all between groups. one-way: from a group to any later"
+                    + " one. bridge: all between groups, except with the last. ring: all except between"
+                    + " neighbouring groups.");
     private static final Key<List<NodeSelector>> GROUPS = Key.required(
             "groups",
             new ListSchema<>("groups of nodes", SelectorSchema.GROUP, 2, 1000),
@@ -53,13 +57,14 @@ public final class FaultSchema implements FaultKinds {
             "flap_period",
             QuantitySchema.durationAtLeast(0),
             "0 s",
-            "The partition closes and opens in turn, each for half of this period; 0 s for one that stays closed.");
+            "Flapping period: the partition is in force for half of it and healed for the other half. 0"
+                    + " s disables flapping.");
     private static final Key<Boolean> LOSE_DURABLE_STATE =
             Key.withDefault("lose_durable_state", new BooleanSchema(), "false", "Whether the disk is lost too.");
     private static final Key<Long> PROCESSING_DELAY = Key.required(
-            "processing_delay", QuantitySchema.durationAtLeast(1), "How much later everything it sends leaves.");
-    private static final Key<Long> OFFSET = Key.withDefault(
-            "offset", QuantitySchema.signedDuration(), "0 s", "Jump of the clock at the beginning; may be negative.");
+            "processing_delay", QuantitySchema.durationAtLeast(1), "Delay added to every message that the node sends.");
+    private static final Key<Long> OFFSET =
+            Key.withDefault("offset", QuantitySchema.signedDuration(), "0 s", "Initial clock offset; may be negative.");
     private static final Key<Double> DRIFT = Key.withDefault(
             "drift_ppm",
             new NumberSchema(new Range(-1e6, false, 1e6, true)),
@@ -67,8 +72,8 @@ public final class FaultSchema implements FaultKinds {
             "Rate error in parts per million; positive runs fast.");
     private static final Key<Double> ENTER = Key.required(
             "enter", ProbabilitySchema.probability(), "Probability of going from the good to the bad state.");
-    private static final Key<Double> LEAVE =
-            Key.required("leave", ProbabilitySchema.probability(), "Probability of going back.");
+    private static final Key<Double> LEAVE = Key.required(
+            "leave", ProbabilitySchema.probability(), "Probability of going from the bad to the good state.");
     private static final Key<Double> BAD_PROBABILITY =
             Key.required("probability", ProbabilitySchema.probability(), "Loss probability in the bad state.");
     private static final Key<Fault.Burst> BURST = Key.optional(
@@ -113,18 +118,18 @@ public final class FaultSchema implements FaultKinds {
                             fields.get(IN_FLIGHT))),
             kind(
                     "pause",
-                    "Nodes freeze; what becomes due waits in order until they wake.",
+                    "Nodes freeze. Their events are queued in order until they resume.",
                     List.of(),
                     fields -> new Fault.Pause(fields.get(AT), fields.get(DURATION), fields.get(NODES))),
             kind(
                     "slow",
-                    "Everything that nodes send leaves later.",
+                    "Nodes send every message late.",
                     List.of(PROCESSING_DELAY),
                     fields -> new Fault.Slow(
                             fields.get(AT), fields.get(DURATION), fields.get(NODES), fields.get(PROCESSING_DELAY))),
             kind(
                     "clock",
-                    "Clocks of nodes are wrong.",
+                    "Node clocks have an offset or drift.",
                     List.of(OFFSET, DRIFT),
                     fields -> new Fault.Clock(
                             fields.get(AT),
@@ -206,7 +211,7 @@ public final class FaultSchema implements FaultKinds {
             fields.problem(GROUPS, "only one group can be the others", "");
         } else if (groups.subList(0, groups.size() - 1).stream()
                 .anyMatch(group -> group instanceof NodeSelector.Others || group instanceof NodeSelector.All)) {
-            fields.problem(GROUPS, "no node is left for a group after others or all", "let that be the last group");
+            fields.problem(GROUPS, "no node is left for a group after others or all", "make that the last group");
         }
     }
 }

@@ -86,7 +86,7 @@ final class Deliveries {
                         received == 0 ? Double.NaN : (double) duplicates / received),
                 Observation.share(
                         "gossipsub.repaired",
-                        "messages that came by gossip, not through the mesh",
+                        "messages delivered by gossip instead of the mesh",
                         (double) repaired / received),
                 new Observation(
                                 "gossipsub.delay_p50",
@@ -108,7 +108,7 @@ final class Deliveries {
         return List.of(new CountPanel(
                 "gossipsub-hops",
                 "Hops of messages",
-                "Over how many nodes a message came to each; the last bar is what gossip repaired. Mean over replications.",
+                "Hop count of each delivery; the last bar shows deliveries by gossip. Mean over replications.",
                 "hops",
                 Chart.Axis.linear("deliveries", ""),
                 List.of(names),

@@ -18,36 +18,36 @@ public final class GossipSubSchema implements WorkloadKinds {
     private static final Key<Long> MESSAGES =
             Key.withDefault("messages", new IntegerSchema(1, 1_000_000), "100", "Number of messages.");
     private static final Key<Long> INTERVAL = Key.withDefault(
-            "interval",
-            QuantitySchema.durationAtLeast(1),
-            "1 s",
-            "Mean time between two messages of all nodes together.");
+            "interval", QuantitySchema.durationAtLeast(1), "1 s", "Mean time between messages, network-wide.");
     private static final Key<Long> SIZE = Key.withDefault("size", QuantitySchema.size(), "2 kB", "Size of a message.");
     private static final Key<Long> DEGREE =
-            Key.withDefault("degree", new IntegerSchema(1, 1000), "6", "Peers that a node wants in its mesh: D.");
-    private static final Key<Long> LOW =
-            Key.withDefault("low_degree", new IntegerSchema(1, 1000), "5", "Fewest before it looks for more: D_low.");
-    private static final Key<Long> HIGH =
-            Key.withDefault("high_degree", new IntegerSchema(1, 1000), "12", "Most before it lets some go: D_high.");
+            Key.withDefault("degree", new IntegerSchema(1, 1000), "6", "Target mesh size: D.");
+    private static final Key<Long> LOW = Key.withDefault(
+            "low_degree", new IntegerSchema(1, 1000), "5", "Mesh size below which a node grafts peers: D_low.");
+    private static final Key<Long> HIGH = Key.withDefault(
+            "high_degree", new IntegerSchema(1, 1000), "12", "Mesh size above which a node prunes peers: D_high.");
     private static final Key<Long> LAZY = Key.withDefault(
             "lazy_degree",
             new IntegerSchema(0, 1000),
             "6",
-            "Fewest peers outside the mesh that get gossip at a heartbeat: D_lazy.");
+            "Minimum number of peers outside the mesh that get gossip at a heartbeat: D_lazy.");
     private static final Key<Long> HEARTBEAT = Key.withDefault(
             "heartbeat", QuantitySchema.durationAtLeast(1), "1 s", "Time between two heartbeats of a node.");
     private static final Key<Boolean> FLOOD = Key.withDefault(
             "flood_publish",
             new BooleanSchema(),
             "true",
-            "Whether who publishes sends to all its peers, not to its mesh only.");
+            "Whether a publisher sends to all its peers instead of only its mesh.");
     private static final Key<Boolean> SCORING = Key.withDefault(
-            "scoring", new BooleanSchema(), "true", "Whether peers who deliver nothing lose their place in the mesh.");
+            "scoring",
+            new BooleanSchema(),
+            "true",
+            "Whether peers are scored, so that those that deliver nothing are pruned.");
     private static final Key<Double> WITHHOLDING = Key.withDefault(
             "withholding",
             ProbabilitySchema.probability(),
             "0",
-            "Share of nodes that join meshes and pass nothing on: an attempt to eclipse others.");
+            "Share of nodes that join meshes and forward nothing: an eclipse attack.");
     private static final Key<Long> OUTBOUND = Key.optional(
             "outbound_degree",
             new IntegerSchema(0, 500),

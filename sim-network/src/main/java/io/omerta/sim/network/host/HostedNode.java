@@ -189,7 +189,7 @@ final class HostedNode implements Effects {
     private boolean mayAct() {
         if (!inCall) {
             throw new IllegalStateException(
-                    "node " + self + ": a machine used its effects after the call they were for");
+                    "node " + self + ": a state machine used its effects after the call had returned");
         }
         return machine != null;
     }

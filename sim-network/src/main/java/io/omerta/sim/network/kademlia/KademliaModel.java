@@ -188,7 +188,7 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
                         "mean hops on the random graph of Cai and Devroye (2013), asking one node at a time",
                         "",
                         ended == 0 ? Double.NaN : HopTheory.hops(network.nodes(), spec.bucket())),
-                new Observation("kademlia.requests", "requests of a lookup", "", messages.mean()),
+                new Observation("kademlia.requests", "requests per lookup", "", messages.mean()),
                 new Observation("kademlia.time", "mean time of a lookup", "s", seconds.mean())
                         .ofFinished(found, lookups.size()));
     }
@@ -200,7 +200,7 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
         return List.of(new CountPanel(
                 "kademlia-hops",
                 "Hops of lookups",
-                "Over how many nodes a lookup heard of the one that it looked for; mean over replications.",
+                "Hops until a lookup learned of its target; mean over replications.",
                 "hops",
                 Chart.Axis.linear("lookups", ""),
                 List.of(names),

@@ -19,16 +19,16 @@ public final class KademliaSchema implements WorkloadKinds {
             "bucket",
             new IntegerSchema(1, 1000),
             "20",
-            "Contacts that a node keeps for each distance, and closest nodes that it asks and tells: k.");
-    private static final Key<Long> PARALLEL = Key.withDefault(
-            "parallel", new IntegerSchema(1, 100), "3", "Nodes that a lookup asks at the same time: alpha.");
+            "Bucket size, and number of closest nodes queried and returned: k.");
+    private static final Key<Long> PARALLEL =
+            Key.withDefault("parallel", new IntegerSchema(1, 100), "3", "Concurrent requests per lookup: alpha.");
     private static final Key<Long> TIMEOUT = Key.withDefault(
             "timeout", QuantitySchema.durationAtLeast(1), "2 s", "How long a lookup waits for an answer.");
     private static final Key<Double> SILENT = Key.withDefault(
             "silent",
             ProbabilitySchema.probability(),
             "0",
-            "Share of nodes that never answer, though others know them: what an attacker does who eclipses a part of the ids.");
+            "Share of nodes that stay in routing tables but never answer, as in an eclipse attack.");
 
     @Override
     public List<UnionSchema.Kind<? extends WorkloadSpec>> kinds() {

@@ -57,7 +57,7 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
     static DelayTable of(String text, Options options, FileNotes notes) {
         Sheet sheet = new Sheet(text, 3, DelayTable::isHeader, options.table(), notes);
         if (sheet.rows().isEmpty()) {
-            throw new DataError(0, "there is no row in it", "write rows such as: paris, tokyo, 210");
+            throw new DataError(0, "the table has no rows", "write rows such as: paris, tokyo, 210");
         }
         DelayTable read =
                 DelayMatrix.fits(sheet) ? DelayMatrix.read(sheet, options, notes) : ofPairs(sheet, options, notes);

@@ -51,7 +51,7 @@ final class HostTable {
             if (host < 0) {
                 throw new DataError(
                         row.line(),
-                        "names " + FileNotes.quote(name) + ", of which there are no delays",
+                        "names " + FileNotes.quote(name) + ", which has no delays",
                         NearestMatch.hint(name, names.names()));
             }
             if (seen.get(host)) {

@@ -72,7 +72,7 @@ public final class MeasuredNetwork {
             "measured",
             ChoiceSchema.of(Way.class),
             "required with delays",
-            "What the delays are: round-trip, there and back, of which a message takes half; or one-way.");
+            "Whether the delays are round-trip times, which are halved, or one-way.");
     private static final Key<DelayTable.Repeated> REPEATED = Key.optional(
             "repeated",
             ChoiceSchema.of(DelayTable.Repeated.class),

@@ -83,7 +83,7 @@ public final class SessionTable {
     public static List<History> read(String text, TableOptions options, @Nullable String origin, FileNotes notes) {
         Sheet sheet = new Sheet(text, 3, SessionColumns::isHeader, options, notes);
         if (sheet.rows().isEmpty()) {
-            throw new DataError(0, "there is no session in it", EXAMPLE);
+            throw new DataError(0, "the table has no sessions", EXAMPLE);
         }
         SessionTable table = new SessionTable(sheet, notes);
         Values starts = table.hasCounts() ? table.readCounted() : table.readRows();
@@ -163,7 +163,7 @@ public final class SessionTable {
         if (until < from) {
             throw new DataError(
                     row.line(),
-                    "a session is a host, when it came, and when it went, which is later; this is "
+                    "a session needs a host, a start and a later end; this is "
                             + FileNotes.quote(String.join(", ", row.fields())),
                     EXAMPLE + "; for lengths set columns: {duration: NAME}");
         }
@@ -210,7 +210,7 @@ public final class SessionTable {
                 if (own.get(i).from() < own.get(i - 1).until()) {
                     throw new DataError(
                             own.get(i).line(),
-                            FileNotes.quote(host) + " comes again before it has gone",
+                            FileNotes.quote(host) + " has overlapping sessions",
                             "merge this session with that of line "
                                     + own.get(i - 1).line());
                 }

@@ -282,7 +282,7 @@ public final class Sheet {
                 if (!row.field(i).isEmpty()) {
                     throw new DataError(
                             row.line(),
-                            FileNotes.quote(row.field(i)) + " stands beyond the " + headings.size()
+                            FileNotes.quote(row.field(i)) + " is beyond the " + headings.size()
                                     + " columns of the header",
                             "name every column, and put quotes around values that contain the separator");
                 }

@@ -85,7 +85,7 @@ final class Timestamps {
     private static DataError noTime(String cell, long line) {
         return new DataError(
                 line,
-                FileNotes.quote(cell) + " is no time",
+                FileNotes.quote(cell) + " is not a time",
                 "write a number, or a date with the year first, such as 2024-03-01T12:00:00Z");
     }
 }

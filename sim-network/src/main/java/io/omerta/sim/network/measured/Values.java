@@ -28,7 +28,7 @@ public final class Values {
         if (named != null && named.kind() != kind) {
             throw new DataError(
                     line,
-                    FileNotes.quote(heading.text()) + " is in " + named.symbol() + ", which is no unit of " + noun,
+                    FileNotes.quote(heading.text()) + " is in " + named.symbol() + ", which is not a unit of " + noun,
                     "choose another column, or correct its name");
         }
         if (named != null && given != null && named.size() != given.size()) {
@@ -68,8 +68,8 @@ public final class Values {
         if (!Double.isFinite(number) || (end < cell.length() && (own == null || own.kind() != kind))) {
             throw new DataError(
                     line,
-                    FileNotes.quote(cell) + " is no " + noun
-                            + "; write a number without a separator of thousands, such as " + example(),
+                    FileNotes.quote(cell) + " is not a valid " + noun
+                            + "; write a number without a thousands separator, such as " + example(),
                     Double.isNaN(number) && Numbers.isQuantity(cell) ? "or set decimal: point or decimal: comma" : "");
         }
         if (number == 0) {

@@ -163,7 +163,7 @@ final class MempoolModel implements ReplicationModel, NodeLifecycle {
     public List<Observation> observations() {
         return List.of(
                 Observation.count("mempool.mined", "transactions in blocks", mined),
-                Observation.count("mempool.waiting", "transactions that wait at the end", waiting.size()),
+                Observation.count("mempool.waiting", "transactions pending at the end", waiting.size()),
                 meanWait("mempool.wait_highest", "that pays most", CLASSES - 1),
                 new Observation(
                         "mempool.wait_highest_theory",
@@ -183,7 +183,7 @@ final class MempoolModel implements ReplicationModel, NodeLifecycle {
         long left = waiting.stream()
                 .filter(transaction -> transaction.feeClass() == feeClass)
                 .count();
-        return new Observation(name, "mean wait of the tenth " + which, "blocks", served.mean())
+        return new Observation(name, "mean wait of the decile " + which, "blocks", served.mean())
                 .ofFinished(served.count(), served.count() + left);
     }
 

@@ -16,7 +16,7 @@ public final class MempoolSchema implements WorkloadKinds {
             "load",
             new NumberSchema(new Range(0, false, 10, true)),
             "0.8",
-            "Transactions that arrive, over those that blocks can hold; from 1 on, the cheapest wait for ever.");
+            "Arrival rate divided by block capacity. At 1 or more, the lowest fees wait indefinitely.");
     private static final Key<Long> CAPACITY =
             Key.withDefault("capacity", new IntegerSchema(1, 100_000), "100", "Transactions in a block.");
     private static final Key<Long> INTERVAL =
@@ -28,7 +28,7 @@ public final class MempoolSchema implements WorkloadKinds {
     public List<UnionSchema.Kind<? extends WorkloadSpec>> kinds() {
         return List.of(UnionSchema.Kind.of(
                 "mempool",
-                "Transactions that bid for places in blocks: how long they wait by what they pay. It needs a duration.",
+                "A fee market for block space: waiting time by fee. It needs a duration.",
                 List.of(LOAD, CAPACITY, INTERVAL, SIZE),
                 fields -> new MempoolSpec(
                         fields.get(LOAD),

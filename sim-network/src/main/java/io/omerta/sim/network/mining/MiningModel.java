@@ -226,19 +226,16 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
                 Observation.share("mining.selfish_power", "power of selfish miners", selfishPower),
                 Observation.share(
                         "mining.selfish_revenue",
-                        "blocks of selfish miners, of those in the chain",
+                        "selfish miners' share of the chain's blocks",
                         height == 0 ? Double.NaN : selfishBlocks / height),
                 Observation.share(
                         "mining.selfish_revenue_theory",
                         "share of selfish miners' blocks by Eyal and Sirer (2014), for one selfish pool and the given gamma",
                         SelfishRevenue.of(selfishPower, spec.gamma())),
-                Observation.share(
-                        "mining.stale",
-                        "blocks that are not in the chain",
-                        found == 0 ? Double.NaN : 1 - height / found),
+                Observation.share("mining.stale", "stale blocks", found == 0 ? Double.NaN : 1 - height / found),
                 new Observation(
                         "mining.reorganisations",
-                        "reorganisations of a node for each block of the chain",
+                        "reorganisations per node and block",
                         "",
                         height == 0 ? Double.NaN : reorganisations.count() / height / network.nodes()),
                 new Observation(
@@ -264,8 +261,8 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
         return List.of(new CountPanel(
                 "reorganisations",
                 "Depth of reorganisations",
-                "How many blocks a node gave up when it changed to a longer chain; mean over replications.",
-                "blocks given up",
+                "Blocks that a node reverted when it switched to a longer chain; mean over replications.",
+                "blocks reverted",
                 Chart.Axis.linear("reorganisations", ""),
                 List.of(names),
                 "reorganisations",

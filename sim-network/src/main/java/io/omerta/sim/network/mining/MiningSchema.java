@@ -29,7 +29,7 @@ public final class MiningSchema implements WorkloadKinds {
             "strategy",
             ChoiceSchema.of(Strategy.class),
             "honest",
-            "honest: it publishes its blocks at once. selfish: it keeps them back until they waste the work of others.");
+            "honest: publishes blocks at once. selfish: withholds them to waste other miners' work.");
 
     private static final Key<Long> BLOCKS =
             Key.withDefault("blocks", new IntegerSchema(1, 10_000_000), "10000", "Height at which the run ends.");
@@ -48,12 +48,12 @@ public final class MiningSchema implements WorkloadKinds {
                     0,
                     1000),
             "[]",
-            "Miners that differ; all other nodes are honest and share the rest of the power equally.");
+            "Mining pools. All other nodes are honest and share the remaining power equally.");
     private static final Key<Double> GAMMA = Key.optional(
             "gamma",
             ProbabilitySchema.probability(),
             "whichever arrives first",
-            "Share of honest miners who go on from the block of a selfish miner when it ties with an honest one.");
+            "Share of honest miners that extend the selfish block in a tie.");
 
     private static final UnionSchema.Kind<MiningSpec> KIND = new UnionSchema.Kind<>(
             "mining",

@@ -91,7 +91,7 @@ public final class NetworkFindings {
                 new Observation("network.bytes_sent", "data sent", "MB", totals.bytes() / 1e6),
                 Observation.share(
                         "network.drop_rate",
-                        "messages dropped, of those sent",
+                        "share of messages dropped",
                         totals.sent() == 0 ? Double.NaN : totals.dropRate()),
                 new Observation("network.delay_mean", "mean delay of a message", "ms", all.meanNanos() / 1e6),
                 new Observation(
@@ -112,14 +112,14 @@ public final class NetworkFindings {
                 traffic(
                         "traffic",
                         "Messages over time",
-                        "Messages handed to the network, by kind",
+                        "Messages sent, by kind",
                         Chart.Axis.linear("messages", "1/s"),
                         1,
                         timeline::messagesSent),
                 traffic(
                         "bandwidth",
                         "Data over time",
-                        "Data handed to the network, by kind of message",
+                        "Data sent, by kind of message",
                         Chart.Axis.linear("data", "Mbit/s"),
                         8e-6,
                         timeline::bytesSent),
@@ -208,9 +208,9 @@ public final class NetworkFindings {
         Accounting books = network.accounting();
         return List.of(new Check(
                 "accounting",
-                "every message sent, copies included, was delivered, dropped or is on its way",
+                "every message sent, duplicates included, was delivered, was dropped or is in flight",
                 books.balances(),
-                books.sent() + " sent + " + books.duplicated() + " copies = " + books.delivered() + " delivered + "
-                        + books.dropped() + " dropped + " + books.inFlight() + " on their way"));
+                books.sent() + " sent + " + books.duplicated() + " duplicates = " + books.delivered() + " delivered + "
+                        + books.dropped() + " dropped + " + books.inFlight() + " in flight"));
     }
 }

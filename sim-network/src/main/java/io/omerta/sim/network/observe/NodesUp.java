@@ -41,7 +41,7 @@ final class NodesUp implements NodeLifecycle {
                 new LevelPanel.Subject(
                         "nodes-up",
                         "Nodes that are up",
-                        "Nodes that run, over virtual time; mean over the replications that had not ended.",
+                        "Running nodes over virtual time; mean over the replications that had not ended.",
                         Chart.Axis.linear("nodes", ""),
                         0,
                         network.nodes()),

@@ -86,7 +86,7 @@ sealed interface Count {
         }
         transaction.model().messages().forEach(message -> known.add(message.name()));
         List<String> near = Spelling.suggest(text, known);
-        throw new IllegalArgumentException("\"" + text + "\" is no state, number or message of the protocol; "
+        throw new IllegalArgumentException("\"" + text + "\" is not a state, number or message of the protocol; "
                 + (near.isEmpty()
                         ? "there are " + String.join(", ", known)
                         : "did you mean " + String.join(" or ", near) + "?"));

@@ -22,25 +22,26 @@ final class LieSchema {
     /** A lie as declared: what it names is known once the protocol is. */
     record Draft(Lie lie, String file, Span span) {}
 
-    private static final Key<NodeSelector> NODES = Key.required("nodes", SelectorSchema.NODES, "Who lies.");
+    private static final Key<NodeSelector> NODES = Key.required("nodes", SelectorSchema.NODES, "The Byzantine nodes.");
     private static final Key<List<String>> MESSAGES = Key.withDefault(
             "messages",
             new ListSchema<>("names of messages", TextSchema.key("the name of a message", "VOTE"), 0, 100),
             "[]",
-            "In which messages; none stands for all.");
+            "The affected messages; empty means all.");
     private static final Key<Boolean> TO_HALF = Key.withDefault(
             "to_half",
             new BooleanSchema(),
             "false",
             "Whether only messages to odd-numbered nodes are affected, so that the halves see different things.");
     private static final Key<Double> PROBABILITY = Key.withDefault(
-            "probability", ProbabilitySchema.probability(), "1", "With which each of these messages is concerned.");
+            "probability", ProbabilitySchema.probability(), "1", "Probability that each such message is affected.");
     private static final Key<Long> AFTER =
-            Key.withDefault("after", QuantitySchema.durationAtLeast(0), "1 s", "How much later.");
+            Key.withDefault("after", QuantitySchema.durationAtLeast(0), "1 s", "Delay before the repeat.");
     private static final Key<String> FILE = Key.required(
             "file",
             TextSchema.free("the path of a protocol file", "greedy.omt"),
-            "What they run instead: a file with the same roles, whose messages count if the protocol has them.");
+            "The file that they run instead. It needs the same roles; messages unknown to the protocol"
+                    + " are ignored.");
 
     static final SchemaNode<List<Draft>> LIST = new ListSchema<>(
             "liars",
@@ -55,7 +56,7 @@ final class LieSchema {
                                     fields -> new Lie.Withhold(told(fields))),
                             kind(
                                     "alter",
-                                    "They say something else, and sign that: one field has another value of its type.",
+                                    "They change one field to another value of its type, and sign the result.",
                                     List.of(),
                                     fields -> new Lie.Alter(told(fields))),
                             kind(

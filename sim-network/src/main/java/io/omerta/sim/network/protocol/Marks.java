@@ -142,7 +142,7 @@ final class Marks {
     List<Observation> observations(Collection<Session> open, long nowNanos) {
         open.forEach(session -> session.members.forEach(member -> remains(member, nowNanos)));
         List<Observation> all = new ArrayList<>();
-        all.add(Observation.count("protocol.sessions", "sessions that began", sessions));
+        all.add(Observation.count("protocol.sessions", "sessions started", sessions));
         all.add(Observation.share("protocol.ended", "share of the sessions that ended", share(lengths.count())));
         all.add(new Observation("protocol.length", "mean length of sessions that ended", "s", lengths.meanNanos() / 1e9)
                 .ofFinished(lengths.count(), sessions));
@@ -152,7 +152,7 @@ final class Marks {
                         "s",
                         lengths.quantileNanos(0.99) / 1e9)
                 .ofFinished(lengths.count(), sessions));
-        all.add(new Observation("protocol.messages", "messages for each session", "", share(sent)));
+        all.add(new Observation("protocol.messages", "messages per session", "", share(sent)));
         all.add(Observation.count("protocol.missed_calls", "calls that found their node down", missed));
         for (int i = 0; i < counts.size(); i++) {
             add(all, counts.get(i), tallies.get(i));
@@ -172,10 +172,10 @@ final class Marks {
             all.add(new Observation(
                     name, "mean " + count.what() + " at the end", variable.isDuration() ? "s" : "", mean(of.values)));
         } else if (count instanceof Count.Arrivals state) {
-            all.add(Observation.count(name, "machines that came into " + count.what(), of.after.count()));
+            all.add(Observation.count(name, "state machines that entered " + count.what(), of.after.count()));
             all.add(new Observation(
                     name + "_after",
-                    "mean time from the session's beginning until " + count.what(),
+                    "mean time from session start to " + count.what(),
                     "s",
                     of.after.meanNanos() / 1e9));
             if (!state.isLast()) {

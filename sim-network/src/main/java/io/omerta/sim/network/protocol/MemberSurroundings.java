@@ -62,8 +62,8 @@ record MemberSurroundings(Member member, Parties parties, long clockNanos, Rando
     @Override
     public Value ask(Builtin builtin, List<Value> arguments) {
         throw new UnanswerableException(
-                "nodes of this workload keep no chains, and know nothing of each other but what "
-                        + "the protocol tells them; " + builtin + " has no answer");
+                "nodes of this workload have no chains, and learn about each other only through messages; " + builtin
+                        + " has no answer");
     }
 
     @Override

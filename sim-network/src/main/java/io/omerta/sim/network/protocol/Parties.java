@@ -135,7 +135,7 @@ final class Parties {
         }
         if (found < count) {
             throw new IllegalArgumentException("a session needs " + count + " nodes for one role, but only " + found
-                    + " have no other; take more nodes, or smaller numbers in workload.roles");
+                    + " are free; use more nodes, or smaller numbers in workload.roles");
         }
         return drawn;
     }

@@ -87,14 +87,14 @@ final class ProgramText implements ImportSource {
             return null;
         }
         if (model.actors().isEmpty()) {
-            reading.problem(span, path + " declares no actor, so that nothing can take part", "");
+            reading.problem(span, path + " declares no actor", "");
             return null;
         }
         if (!model.compositions().isEmpty()) {
             reading.problem(
                     span,
                     path + " composes other transactions, which this workload does not run",
-                    "leave out \"composes\", or call the trigger with \"calls\"");
+                    "remove \"composes\", or call the trigger with \"calls\"");
             return null;
         }
         Program program =

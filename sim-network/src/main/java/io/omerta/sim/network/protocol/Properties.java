@@ -143,7 +143,7 @@ final class Properties {
                         .expect(
                                 false,
                                 nowNanos,
-                                () -> each.property().model().name() + " as machines take up session "
+                                () -> each.property().model().name() + " when state machines start session "
                                         + session.number);
             }
         }
@@ -192,11 +192,11 @@ final class Properties {
         }
         checks.add(new Check(
                 "protocol.no-fault",
-                "no machine fails in a step",
+                "no state machine fails in a step",
                 faults == 0,
                 faults == 0
                         ? steps + " steps"
-                        : faults + " faults in " + steps + " steps; first " + numbered(firstFault),
+                        : faults + " errors in " + steps + " steps; first " + numbered(firstFault),
                 steps > 0));
         return checks;
     }

@@ -57,7 +57,7 @@ final class ProtocolNames {
             fields.problem(
                     key,
                     "a session needs " + drawn + " nodes for its roles; there are " + nodes,
-                    "take more nodes, or smaller numbers in workload.roles");
+                    "use more nodes, or smaller numbers in workload.roles");
         }
         return seats;
     }
@@ -76,7 +76,8 @@ final class ProtocolNames {
             if (text == null) {
                 fields.problem(
                         key,
-                        "the protocol asks its node for " + function.name() + ", and nothing says what it answers",
+                        "the protocol calls the native function " + function.name()
+                                + ", which has no configured answer",
                         "add answers: {" + function.name() + ": ...}, a "
                                 + function.result().notation());
             } else {
@@ -129,7 +130,7 @@ final class ProtocolNames {
                             .problem(
                                     draft.span(),
                                     draft.file() + " has the roles " + String.join(", ", others)
-                                            + ", but who runs it may need " + String.join(", ", roles),
+                                            + ", but the nodes that run it may need " + String.join(", ", roles),
                                     "");
                 }
                 lies.add(new Lie.Run(draft.lie().told(), other));

@@ -43,7 +43,7 @@ public final class ProtocolSchema implements WorkloadKinds {
     private static final Key<String> FILE = Key.required(
             "file",
             TextSchema.free("the path of a protocol file", "commit.omt"),
-            "The protocol: an .omt file, relative to the scenario. \"omerta check\" explores the same file.");
+            "The protocol: an .omt file, relative to the scenario. \"omerta check\" model-checks the same file.");
 
     /** A number, a duration or the member of an enum; durations in milliseconds. */
     private static final SchemaNode<String> PARAMETER = new EitherSchema<>(List.of(
@@ -68,7 +68,7 @@ public final class ProtocolSchema implements WorkloadKinds {
             "parameters",
             new MapSchema<>(null, "PATIENCE", PARAMETER),
             "those of the file",
-            "Other values for parameters of the file.");
+            "Overrides for the file's parameters.");
 
     private static final SchemaNode<Seats> SEATS = new EitherSchema<>(List.of(
             new Form<Seats>(
@@ -81,12 +81,12 @@ public final class ProtocolSchema implements WorkloadKinds {
             "roles",
             new MapSchema<>(null, "Participant", SEATS),
             "one node for each role",
-            "Who plays each role of the file in a session: a number of nodes, drawn anew for each session, or always the same"
-                    + " nodes, such as all or {region: europe}.");
+            "The nodes for each role: a number, drawn at random per session, or a fixed selection such"
+                    + " as all or {region: europe}.");
     private static final Key<Long> SESSIONS =
-            Key.withDefault("sessions", new IntegerSchema(1, 10_000_000), "1", "How many sessions begin.");
-    private static final Key<Long> INTERVAL = Key.withDefault(
-            "interval", QuantitySchema.durationAtLeast(1), "1 s", "Mean time between the beginnings of two sessions.");
+            Key.withDefault("sessions", new IntegerSchema(1, 10_000_000), "1", "Number of sessions.");
+    private static final Key<Long> INTERVAL =
+            Key.withDefault("interval", QuantitySchema.durationAtLeast(1), "1 s", "Mean time between session starts.");
     private static final Key<Arrivals> ARRIVALS = Key.withDefault(
             "arrivals",
             ChoiceSchema.of(Arrivals.class),
@@ -95,7 +95,7 @@ public final class ProtocolSchema implements WorkloadKinds {
 
     private static final SchemaNode<String> CALL_TEXT =
             TextSchema.free("a call of a trigger", "Coordinator.begin(Participant)");
-    private static final Key<String> CALL = Key.required("call", CALL_TEXT, "What is called.");
+    private static final Key<String> CALL = Key.required("call", CALL_TEXT, "The trigger and its arguments.");
     private static final Key<Long> AFTER =
             Key.withDefault("after", DURATION, "0 s", "Time from the beginning of the session.");
     private static final Key<Long> EVERY =
@@ -123,8 +123,8 @@ public final class ProtocolSchema implements WorkloadKinds {
             "Triggers that a node calls when it restarts after a crash, before any other input. Their transitions clear the volatile state.");
 
     private static final Key<Long> FROM =
-            Key.withDefault("from", new IntegerSchema(0, Long.MAX_VALUE), "0", "The least.");
-    private static final Key<Long> TO = Key.required("to", new IntegerSchema(0, Long.MAX_VALUE), "The greatest.");
+            Key.withDefault("from", new IntegerSchema(0, Long.MAX_VALUE), "0", "The minimum.");
+    private static final Key<Long> TO = Key.required("to", new IntegerSchema(0, Long.MAX_VALUE), "The maximum.");
     private static final Key<Map<String, ProtocolSpec.Range>> DRAW = Key.optional(
             "draw",
             new MapSchema<>(
@@ -138,11 +138,11 @@ public final class ProtocolSchema implements WorkloadKinds {
                                 Long from = fields.find(FROM);
                                 Long to = fields.find(TO);
                                 if (from != null && to != null && from > to) {
-                                    fields.problem(TO, "the greatest is below the least", "");
+                                    fields.problem(TO, "the maximum is below the minimum", "");
                                 }
                             })),
             "none",
-            "Words of calls that stand for a whole number, drawn uniformly for each call.");
+            "Variables for use in calls. Each is a whole number, drawn uniformly per call.");
     private static final Key<Map<String, String>> ANSWERS = Key.optional(
             "answers",
             new MapSchema<>(
@@ -153,23 +153,23 @@ public final class ProtocolSchema implements WorkloadKinds {
                             new Form<>(Shape.NUMBER, new NumberSchema(Range.ANY).map(ProtocolSchema::plain)),
                             new Form<>(Shape.TRUTH, new BooleanSchema().map(String::valueOf))))),
             "none",
-            "What nodes answer to the native functions of the file, by name.");
+            "Return values of the file's native functions, by name.");
     private static final Key<Map<String, String>> COUNT = Key.optional(
             "count",
             new MapSchema<>(
                     null,
                     "committed",
                     TextSchema.free("a state, a number or a message of the protocol", "Participant.COMMITTED")),
-            "the states in which machines end",
+            "the final states",
             "What to measure, by metric name after \"protocol.\": Role.STATE (state machines that entered it,"
                     + " when and for how long), MESSAGE (number sent) or Role.variable (mean at the end).");
     private static final Key<List<LieSchema.Draft>> LIARS =
-            Key.withDefault("liars", LieSchema.LIST, "[]", "Nodes that do not keep to the protocol.");
+            Key.withDefault("liars", LieSchema.LIST, "[]", "Byzantine nodes, which deviate from the protocol.");
 
     private static final UnionSchema.Kind<ProtocolSpec> KIND = new UnionSchema.Kind<>(
             "protocol",
-            "Sessions of a protocol file of your own: who starts, how often, with which arguments, and what is counted. Its"
-                    + " properties are checked after every step. It needs a duration.",
+            "Sessions of your own protocol file. Its properties are checked after every step. It needs a"
+                    + " duration.",
             ObjectSchema.of(
                     "protocol",
                     List.of(

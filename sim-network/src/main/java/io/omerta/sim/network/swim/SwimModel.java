@@ -245,7 +245,7 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
         return List.of(
                 new Observation(
                                 "swim.first_probe",
-                                "whole periods until somebody probes a failed member",
+                                "whole periods until a failed member is first probed",
                                 "",
                                 probes.mean())
                         .ofFinished(probes.count(), failures),
@@ -262,8 +262,7 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
                         .ofFinished(detections.count(), failures),
                 new Observation("swim.spread", "mean time until a member knows of a failure", "s", spread.mean())
                         .ofFinished(spread.count(), spread.count() + untold),
-                Observation.count(
-                        "swim.errors", "members taken for failed that were up, each time one did so", errors));
+                Observation.count("swim.errors", "false failure reports, counted per observer", errors));
     }
 
     @Override

@@ -13,27 +13,30 @@ import java.util.List;
 /** Declares SWIM. */
 public final class SwimSchema implements WorkloadKinds {
     private static final Key<Long> PERIOD = Key.withDefault(
-            "period", QuantitySchema.durationAtLeast(4), "2 s", "Time in which a member probes one other.");
+            "period",
+            QuantitySchema.durationAtLeast(4),
+            "2 s",
+            "Protocol period: each member probes one other per period.");
     private static final Key<Long> TIMEOUT = Key.withDefault(
             "timeout",
             QuantitySchema.durationAtLeast(1),
             "700 ms",
-            "How long it waits for an answer before it asks others to probe; below the period.");
+            "Timeout before indirect probing; shorter than the period.");
     private static final Key<Long> HELPERS =
-            Key.withDefault("helpers", new IntegerSchema(0, 100), "3", "How many others it asks.");
+            Key.withDefault("helpers", new IntegerSchema(0, 100), "3", "Number of indirect probes.");
     private static final Key<Long> SUSPICION = Key.withDefault(
             "suspicion",
             new IntegerSchema(0, 10_000),
             "5",
             "Periods in which a suspect can refute the suspicion; 0 declares it failed at once.");
-    private static final Key<Long> UPDATES =
-            Key.withDefault("updates", new IntegerSchema(1, 1000), "8", "News that a message carries.");
+    private static final Key<Long> UPDATES = Key.withDefault(
+            "updates", new IntegerSchema(1, 1000), "8", "Membership updates piggybacked on each message.");
 
     @Override
     public List<UnionSchema.Kind<? extends WorkloadSpec>> kinds() {
         return List.of(new UnionSchema.Kind<>(
                 "swim",
-                "Members that detect failures by SWIM: time to detection, spread of the news, and errors. It needs a duration.",
+                "SWIM failure detection: detection time, dissemination time and false positives. It needs a duration.",
                 ObjectSchema.of(
                                 "swim",
                                 List.of(PERIOD, TIMEOUT, HELPERS, SUSPICION, UPDATES),

@@ -40,7 +40,7 @@ record Coordinates(GraphFile graph, int latitude, int longitude) {
         if (!row.field(column).isEmpty() && !(Math.abs(degrees) <= mostDegrees)) {
             throw new DataError(
                     row.line(),
-                    FileNotes.quote(row.field(column)) + " is no coordinate",
+                    FileNotes.quote(row.field(column)) + " is not a coordinate",
                     "write degrees from -" + mostDegrees + " to " + mostDegrees);
         }
         return Math.toRadians(degrees);

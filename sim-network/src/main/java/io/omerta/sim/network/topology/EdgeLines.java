@@ -36,7 +36,7 @@ final class EdgeLines {
             if (!fields.matches()) {
                 throw new DataError(
                         number,
-                        FileNotes.quote(line) + " is no AS relationship",
+                        FileNotes.quote(line) + " is not an AS relationship",
                         "write 64500|64501|-1 or 64500|64501|0, or set format: edges");
             }
             graph.link(
@@ -62,7 +62,7 @@ final class EdgeLines {
                 if (!weighted.matches()) {
                     throw new DataError(
                             number,
-                            FileNotes.quote(line) + " is no line of a Rocketfuel file",
+                            FileNotes.quote(line) + " is not a line of a Rocketfuel file",
                             "write two routers and a number, or check the key format");
                 }
                 graph.link(

@@ -118,7 +118,7 @@ final class GraphBuilder {
     GraphFile build(GraphFormat format) {
         if (edges.isEmpty()) {
             throw new DataError(
-                    0, "there is no link in it, read as " + format.title(), "check the file and the key format");
+                    0, "the file has no links, read as " + format.title(), "check the file and the key format");
         }
         List<GraphFile.Edge> resolved = edges.stream()
                 .map(edge -> new GraphFile.Edge(

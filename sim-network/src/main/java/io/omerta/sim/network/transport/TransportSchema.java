@@ -34,14 +34,14 @@ public final class TransportSchema {
             "segment_size",
             QuantitySchema.size(),
             "1460 B",
-            "Most data in a packet. Each packet also has 40 bytes of headers.");
+            "Maximum payload of a packet. Each packet also has 40 bytes of headers.");
     private static final Key<Long> INITIAL_WINDOW = Key.withDefault(
             "initial_window",
             new IntegerSchema(1, 10_000),
             "10",
             "Congestion window of a new connection, in segments.");
     private static final Key<Long> RECEIVE_WINDOW = Key.withDefault(
-            "receive_window", QuantitySchema.size(), "4 MB", "Most data beyond the first unacknowledged byte.");
+            "receive_window", QuantitySchema.size(), "4 MB", "Maximum data beyond the first unacknowledged byte.");
     private static final Key<Boolean> RESTART = Key.withDefault(
             "slow_start_after_idle",
             new BooleanSchema(),
@@ -51,7 +51,7 @@ public final class TransportSchema {
             "min_timeout",
             QuantitySchema.durationAtLeast(VirtualTime.MILLISECOND),
             "200 ms",
-            "Least margin of the retransmission timeout above the smoothed round-trip time.");
+            "Minimum margin of the retransmission timeout above the smoothed round-trip time.");
     private static final Key<Long> GIVE_UP = Key.withDefault(
             "give_up_after",
             QuantitySchema.durationAtLeast(VirtualTime.SECOND),

@@ -156,8 +156,7 @@ class PropagationDelaysTest {
         NetworkPreset shortPath = Presets.twoRegions(List.of(List.of(32.0, 124.0), List.of(124.0, 2.0)));
 
         assertEquals(
-                "preset 'two', delay from south to south: SimBlock's Pareto law needs a mean above 5 ms, but the mean is"
-                        + " 2.0 ms; raise the mean or choose the law pareto, lognormal, constant or empirical",
+                "preset 'two', delay from south to south: SimBlock's Pareto distribution needs a mean above 5 ms, but the mean is 2.0 ms; raise the mean or choose pareto, lognormal, constant or empirical",
                 messageOf(shortPath, new DelayLaw.SimBlockPareto()));
     }
 

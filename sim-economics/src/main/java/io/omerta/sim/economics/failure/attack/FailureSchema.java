@@ -16,11 +16,13 @@ public final class FailureSchema implements StudyKinds {
             "age",
             ChoiceSchema.of(AgeRule.class),
             "adds",
-            "What age does for trust: it adds some, as published, or derates what was earned, as documented.");
+            "Effect of age on the trust score: it adds trust, as in the prototype's code, or derates"
+                    + " earned trust, as in its documents.");
 
     private static final UnionSchema.Kind<FailureStudy> KIND = new UnionSchema.Kind<>(
             "failure-modes",
-            "Nine attacks on trust, each beside honest use of the same machine with the same luck.",
+            "Nine attacks on trust scores, each compared with honest use of the same computer under the"
+                    + " same random numbers.",
             ObjectSchema.of("failure-modes", List.of(AGE), fields -> new FailureStudy(Attacks.all(), fields.get(AGE))));
 
     @Override

@@ -60,22 +60,22 @@ final class ComputeMarketModel implements ReplicationModel {
         seen.add(new Observation("hours.useful", "useful hours", "h", useful));
         seen.add(new Observation(
                 "hours.lost",
-                "part of the hours used that was lost",
+                "share of used hours that were lost",
                 "",
                 (used - useful - market.sum(ClassMarket::unsavedHours)) / used));
         seen.add(new Observation(
                 "hours.home",
-                "part of the hours sold by volunteers",
+                "share of hours sold by volunteers",
                 "",
                 volume.homeHours() / (double) volume.soldHours()));
         seen.add(new Observation(
                 "hours.reserved",
-                "part of the hours sold that was reserved",
+                "share of sold hours that were reserved",
                 "",
                 volume.reservedHours() / (double) volume.soldHours()));
         seen.add(new Observation(
                 "hours.reserved_idle",
-                "part of the reserved hours that nobody used",
+                "share of reserved hours left unused",
                 "",
                 volume.reservedIdleHours() / (double) volume.reservedHours()));
         seen.add(new Observation(
@@ -122,17 +122,17 @@ final class ComputeMarketModel implements ReplicationModel {
         return List.of(
                 new Check(
                         "payments-balance",
-                        "every hour, what consumers paid is what providers earned",
+                        "every hour, consumers' payments equal providers' earnings",
                         unbalanced == 0,
                         unbalanced + " of " + hours.completed() + " hours did not balance"),
                 new Check(
                         "capacity-suffices",
-                        "every hour, nobody sells more machines than there are, reserved ones included",
+                        "every hour, sales and reservations stay within capacity",
                         overcommitted == 0,
                         overcommitted + " of " + hours.completed() + " hours were oversold"),
                 new Check(
                         "surplus-adds-up",
-                        "the surplus of all is the value of useful hours less all costs",
+                        "total surplus equals the value of useful hours minus all costs",
                         total == expected,
                         "surplus " + total + ", value less cost " + expected + " micro-credits"));
     }

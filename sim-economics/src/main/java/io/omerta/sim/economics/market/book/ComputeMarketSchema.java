@@ -28,56 +28,59 @@ public final class ComputeMarketSchema implements StudyKinds {
             "machines",
             MachineCatalogue.FILE.reference(),
             "omerta",
-            "Classes of machine with their prices and costs: a shipped catalogue, or a file relative to the scenario.");
+            "Hardware classes with prices and costs: a built-in catalogue, or a file relative to the scenario.");
     private static final Key<Hosts> HOSTS = Key.withDefault(
             "hosts",
             HostRecord.FILE.reference(),
             "volunteers",
-            "How long machines stay on: a shipped record, or a file relative to the scenario.");
+            "Host availability: a built-in record, or a file relative to the scenario.");
     private static final Key<TaskLadder> TASKS = Key.withDefault(
             "tasks",
             TaskValueTable.FILE.reference(),
             "paper",
-            "What compute is worth: a shipped table, or a file relative to the scenario.");
+            "Value of compute: a built-in table, or a file relative to the scenario.");
     private static final Key<Long> DATACENTRES = Key.withDefault(
-            "datacentres", new IntegerSchema(1, 1_000), "4", "Data centres of each class at the beginning.");
+            "datacentres", new IntegerSchema(1, 1_000), "4", "Initial number of data centres in each class.");
     private static final Key<Long> HOMES = Key.withDefault(
-            "homes", new IntegerSchema(0, 10_000), "200", "People who would offer a machine if it pays.");
+            "homes",
+            new IntegerSchema(0, 10_000),
+            "200",
+            "Number of volunteers, who offer a computer while it is profitable.");
     private static final Key<Double> HOME_CAPITAL = Key.withDefault(
             "home_capital",
             ProbabilitySchema.share(),
             "0",
-            "Part of a machine's capital that a used hour costs a volunteer, besides energy and trouble: 0 if the machine was"
-                    + " bought for something else and does not wear, 1 if it has to earn its price as in a data centre.");
+            "Share of the capital cost that a volunteer adds to each used hour: 0 if the computer was"
+                    + " bought for something else and does not wear, 1 if it must pay for itself as in a data centre.");
     private static final Key<Long> CONSUMERS =
-            Key.withDefault("consumers", new IntegerSchema(1, 10_000), "300", "How many have work.");
+            Key.withDefault("consumers", new IntegerSchema(1, 10_000), "300", "Number of consumers.");
     private static final Key<Long> CHECKPOINT = Key.withDefault(
             "checkpoint_hours", new IntegerSchema(1, 1_000), "2", "Whole hours between checkpoints of a job.");
     private static final Key<Long> WEEKS =
-            Key.withDefault("weeks", new IntegerSchema(1, 260), "4", "For how long a machine is reserved.");
+            Key.withDefault("weeks", new IntegerSchema(1, 260), "4", "Length of a reservation.");
     private static final Key<Double> DISCOUNT = Key.withDefault(
             "discount",
             DISCOUNT_RANGE,
             "0.3",
-            "On the price of a single hour; at 0 machines are reserved only in answer to volunteers.");
+            "Discount on the hourly price. At 0, reservations are offered only in response to volunteers.");
     private static final Key<Double> DEEPER = Key.withDefault(
             "deeper_discount",
             DISCOUNT_RANGE,
             "0.6",
-            "The discount of operators who answer volunteers with it; they never give less than the usual one.");
+            "Discount offered in response to volunteers; never less than the usual one.");
     private static final Key<ReservedTerms> RESERVED = Key.withDefault(
             "reserved",
             ObjectSchema.of(
-                    "terms of reserved machines",
+                    "reservation terms",
                     List.of(WEEKS, DISCOUNT, DEEPER),
                     fields ->
                             new ReservedTerms(fields.get(WEEKS).intValue(), fields.get(DISCOUNT), fields.get(DEEPER))),
             "{}",
-            "On which terms machines are reserved. Whoever reserves one pays for every hour, used or not.");
+            "Reservation terms. Every reserved hour is paid for, used or not.");
     private static final Key<CloudResponse> RESPONSE = Key.withDefault(
-            "response", ChoiceSchema.of(CloudResponse.class), "none", "What operators do when volunteers sell.");
+            "response", ChoiceSchema.of(CloudResponse.class), "none", "How data centres respond when volunteers sell.");
     private static final Key<Long> DAYS =
-            Key.withDefault("days", new IntegerSchema(1, 3_650), "180", "For how long the market is watched.");
+            Key.withDefault("days", new IntegerSchema(1, 3_650), "180", "Length of the run.");
 
     private static final Key<Object> SHOCKS = Key.optional(
             "shocks",
@@ -93,7 +96,7 @@ public final class ComputeMarketSchema implements StudyKinds {
 
     private static final UnionSchema.Kind<ComputeMarketStudy> KIND = new UnionSchema.Kind<>(
             "compute-market",
-            "Classes of machine in order books, with data centres and volunteers that come and go.",
+            "A market with an order book per hardware class, which data centres and volunteers enter and leave.",
             ObjectSchema.of(
                     "compute-market",
                     List.of(

@@ -83,7 +83,7 @@ final class MarketHistory {
                 curves(
                         "price",
                         "Prices",
-                        "Mean price of the hours sold on a day, in parts of the reference price of the class.",
+                        "Mean price of the hours sold on a day, relative to the reference price of the class.",
                         Chart.Axis.linear("price", "of reference"),
                         classes,
                         price,
@@ -91,7 +91,7 @@ final class MarketHistory {
                 curves("volume", "Volume", "Hours sold on a day.", Chart.Axis.linear("hours", "h"), VOLUMES, volume, 0),
                 curves(
                         "providers",
-                        "Who offers machines",
+                        "Providers in the market",
                         "Providers in the market at the end of a day.",
                         Chart.Axis.linear("providers", ""),
                         PROVIDERS,
@@ -99,32 +99,33 @@ final class MarketHistory {
                         0),
                 curves(
                         "surplus",
-                        "Who has what from the market, day by day",
-                        "The value of useful hours less what was paid; what was earned less energy, idle hours and capital.",
+                        "Daily surplus by participant",
+                        "Consumers: value of useful hours minus payments. Providers: earnings minus the cost of"
+                                + " energy, idle hours and capital.",
                         Chart.Axis.linear("surplus", "$/d"),
                         PARTIES,
                         surplus,
                         Double.NEGATIVE_INFINITY),
                 bars(
                         "surplus-of-all",
-                        "What consumers and all together have from the market",
-                        "Surplus over the whole run. That of all is the value of useful hours less all costs.",
+                        "Consumer and total surplus",
+                        "Over the whole run. Total surplus is the value of useful hours minus all costs.",
                         "party",
                         List.of("consumers", "all"),
                         new double[] {all.consumerMicros(), all.totalMicros()}),
                 // Tasks are worth far more than machines cost: beside consumers, providers could not be seen.
                 bars(
                         "surplus-of-providers",
-                        "What providers have from the market",
-                        "What was earned over the whole run less energy, idle hours and capital.",
+                        "Provider profit",
+                        "Earnings over the whole run minus the cost of energy, idle hours and capital.",
                         "party",
                         PROVIDERS,
                         new double[] {all.datacentreMicros(), all.homeMicros()}),
                 bars(
                         "surplus-by-class",
-                        "Total surplus by class of machine",
+                        "Total surplus by hardware class",
                         "Value of useful hours less all costs, idle capital included, over the whole run.",
-                        "class of machine",
+                        "hardware class",
                         classes,
                         totals));
     }

@@ -89,7 +89,7 @@ public final class OrderBook {
         }
         check(machines);
         if (open.size() >= capacity) {
-            throw new IllegalStateException("the book is full: " + capacity + " orders rest in it");
+            throw new IllegalStateException("the order book is full: it holds " + capacity + " orders");
         }
         long order = nextOrder++;
         List<Fill> fills = new ArrayList<>();
@@ -119,7 +119,7 @@ public final class OrderBook {
 
     private static void check(int machines) {
         if (machines < 1 || machines > MAX_MACHINES) {
-            throw new IllegalArgumentException("an order is for 1 to " + MAX_MACHINES + " machines, not " + machines);
+            throw new IllegalArgumentException("an order is for 1 to " + MAX_MACHINES + " VMs, not " + machines);
         }
     }
 

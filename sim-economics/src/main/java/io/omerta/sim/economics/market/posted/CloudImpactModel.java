@@ -80,7 +80,7 @@ final class CloudImpactModel implements ReplicationModel {
     public List<Panel> panels() {
         return List.of(new CountPanel(
                 "change",
-                "What home providers change",
+                "Effect of home providers",
                 "Mean change against data centres alone. Idle capital is charged for data centres that nobody uses.",
                 "outcome",
                 Chart.Axis.linear("change", "%"),

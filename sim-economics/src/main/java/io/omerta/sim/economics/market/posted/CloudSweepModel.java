@@ -129,8 +129,8 @@ final class CloudSweepModel implements ReplicationModel {
         }
         return new MatrixPanel(
                 outcome.metric().replace('_', '-'),
-                "What home providers change: " + outcome.title(),
-                "Mean change against data centres alone. Rows: how many want compute, and hours between checkpoints.",
+                "Effect of home providers: " + outcome.title(),
+                "Mean change against data centres alone. Rows: number of consumers, and hours between checkpoints.",
                 "demand",
                 "value of compute",
                 "change",

@@ -21,36 +21,36 @@ import java.util.List;
 /** Declares the published studies of markets with posted prices. */
 public final class PostedMarketSchema implements StudyKinds {
     private static final Key<Long> DATACENTRES =
-            Key.withDefault("datacentres", new IntegerSchema(1, 1_000), "10", "How many data centres there are.");
+            Key.withDefault("datacentres", new IntegerSchema(1, 1_000), "10", "Number of data centres.");
     private static final Key<Long> HOMES =
-            Key.withDefault("homes", new IntegerSchema(1, 1_000), "20", "How many home providers come in.");
+            Key.withDefault("homes", new IntegerSchema(1, 1_000), "20", "Number of home providers.");
     private static final Key<Long> CONSUMERS =
-            Key.withDefault("consumers", new IntegerSchema(1, 1_000), "30", "How many want compute.");
+            Key.withDefault("consumers", new IntegerSchema(1, 1_000), "30", "Number of consumers.");
     private static final Key<TaskValues> VALUES = Key.withDefault(
-            "values", ChoiceSchema.of(TaskValues.class), "mixed", "What an hour of compute is worth to them.");
+            "values", ChoiceSchema.of(TaskValues.class), "mixed", "Value of an hour of compute to consumers.");
     private static final Key<Double> CHECKPOINT = Key.withDefault(
             "checkpoint_hours", new NumberSchema(Range.above(0)), "0.5", "Hours between checkpoints of a job.");
     private static final Key<Long> HOURS =
-            Key.withDefault("hours", new IntegerSchema(1, 100_000), "150", "For how long the market is watched.");
+            Key.withDefault("hours", new IntegerSchema(1, 100_000), "150", "Length of the run.");
     private static final Key<PriceFloor> FLOOR = Key.withDefault(
             "datacentre_floor",
             ChoiceSchema.of(PriceFloor.class),
             "alone",
-            "When scarce data centres hold out for a price: never, only where they are alone, or always.");
+            "When scarce data centres set a reserve price: never, only without home providers, or always.");
     private static final Key<MachineClass> MACHINE = Key.withDefault(
             "machines",
             MachineCatalogue.ONLY_ONE,
             "published-cloud",
-            "What an hour costs whom: a shipped catalogue of one class, or a file relative to the scenario.");
+            "Hourly costs: a built-in catalogue with one class, or a file relative to the scenario.");
     private static final Key<Hosts> HOSTS = Key.withDefault(
             "hosts",
             HostRecord.FILE.reference(),
             "published-cloud",
-            "How long machines stay on: a shipped record, or a file relative to the scenario.");
+            "Host availability: a built-in record, or a file relative to the scenario.");
 
     private static final UnionSchema.Kind<CloudImpactStudy> CLOUD_IMPACT = new UnionSchema.Kind<>(
             "cloud-impact",
-            "A market of data centres, alone and with home providers beside them, as published.",
+            "The prototype's market of data centres, with and without home providers.",
             ObjectSchema.of(
                     "cloud-impact",
                     List.of(MACHINE, HOSTS, DATACENTRES, HOMES, CONSUMERS, VALUES, CHECKPOINT, HOURS, FLOOR),
@@ -72,7 +72,8 @@ public final class PostedMarketSchema implements StudyKinds {
 
     private static final UnionSchema.Kind<CloudSweepStudy> CLOUD_SWEEP = new UnionSchema.Kind<>(
             "cloud-sweep",
-            "The same in every combination of demand, checkpoints and values of compute.",
+            "The prototype's market with and without home providers, for every combination of demand,"
+                    + " checkpoint interval and value of compute.",
             ObjectSchema.of(
                     "cloud-sweep",
                     List.of(MACHINE, HOSTS, DATACENTRES, HOMES, DEMANDS, CHECKPOINTS, HOURS),
@@ -86,15 +87,15 @@ public final class PostedMarketSchema implements StudyKinds {
                             fields.get(HOURS).intValue())));
 
     private static final Key<Long> PROVIDERS =
-            Key.withDefault("providers", new IntegerSchema(1, 1_000), "20", "How many providers there are.");
+            Key.withDefault("providers", new IntegerSchema(1, 1_000), "20", "Number of providers.");
     private static final Key<ReliabilityStudy.Demand> DEMAND = Key.withDefault(
-            "demand", ChoiceSchema.of(ReliabilityStudy.Demand.class), "all-tiers", "Who wants compute.");
+            "demand", ChoiceSchema.of(ReliabilityStudy.Demand.class), "all-tiers", "The population of consumers.");
     private static final Key<Long> ROUNDS =
             Key.withDefault("rounds", rounds(ReliabilityModel.HOURS_PER_ROUND), "50", "Rounds of 200 hours.");
 
     private static final UnionSchema.Kind<ReliabilityStudy> RELIABILITY = new UnionSchema.Kind<>(
             "reliability-market",
-            "Providers that learn for how much more they break a promise, as published.",
+            "The prototype's market in which providers learn at what higher bid to cancel a session.",
             ObjectSchema.of(
                     "reliability-market",
                     List.of(PROVIDERS, DEMAND, ROUNDS),
@@ -108,7 +109,7 @@ public final class PostedMarketSchema implements StudyKinds {
 
     private static final UnionSchema.Kind<ReliabilityPremiumStudy> PREMIUM = new UnionSchema.Kind<>(
             "reliability-premium",
-            "Whether providers that keep promises are paid more once consumers look at it, as published.",
+            "The prototype's test of whether reliable providers earn more when consumers price in reliability.",
             ObjectSchema.of(
                     "reliability-premium",
                     List.of(PREMIUM_ROUNDS),
@@ -121,11 +122,11 @@ public final class PostedMarketSchema implements StudyKinds {
             "restarts",
             ChoiceSchema.of(ReliabilityEquilibriumStudy.Restarts.class),
             "mixed",
-            "What a broken promise costs consumers.");
+            "What a cancelled session costs consumers.");
 
     private static final UnionSchema.Kind<ReliabilityEquilibriumStudy> EQUILIBRIUM = new UnionSchema.Kind<>(
             "reliability-equilibrium",
-            "Providers that imitate the one that earned most by breaking promises, as published.",
+            "The prototype's market in which providers imitate the cancellation threshold of the top earner.",
             ObjectSchema.of(
                     "reliability-equilibrium",
                     List.of(EQUILIBRIUM_ROUNDS, RESTARTS),

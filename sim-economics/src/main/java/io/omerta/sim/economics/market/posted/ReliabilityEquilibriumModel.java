@@ -154,7 +154,10 @@ final class ReliabilityEquilibriumModel implements ReplicationModel {
                 new Observation(
                         "spread.last", "standard deviation of thresholds, after the last round", "", spread(last)),
                 new Observation(
-                        "spread.change", "change of that deviation", "%", 100 * (spread(last) / firstSpread - 1)),
+                        "spread.change",
+                        "change in the standard deviation of thresholds",
+                        "%",
+                        100 * (spread(last) / firstSpread - 1)),
                 new Observation("threshold.mean", "mean threshold, last round", "", mean(last)),
                 new Observation(
                         "threshold.least",
@@ -170,16 +173,16 @@ final class ReliabilityEquilibriumModel implements ReplicationModel {
                         "threshold.earnings", "correlation of threshold and earnings, last round", "", correlation),
                 new Observation(
                         "threshold.cheap",
-                        "mean threshold of who serves consumers with cheap restarts",
+                        "mean threshold of providers whose consumers have cheap restarts",
                         "",
                         metByCheap),
                 new Observation(
-                        "threshold.dear", "mean threshold of who serves consumers with dear restarts", "", metByDear),
-                new Observation(
-                        "threshold.sorting",
-                        "mean threshold with dear restarts less that with cheap ones",
+                        "threshold.dear",
+                        "mean threshold of providers whose consumers have costly restarts",
                         "",
-                        metByDear - metByCheap),
+                        metByDear),
+                new Observation(
+                        "threshold.sorting", "mean threshold, costly minus cheap restarts", "", metByDear - metByCheap),
                 new Observation(
                         "cost.cheap",
                         "cost of a useful hour of consumers with cheap restarts",
@@ -187,7 +190,7 @@ final class ReliabilityEquilibriumModel implements ReplicationModel {
                         market.costPerUsefulHour(0, OF_A_GROUP)),
                 new Observation(
                         "cost.dear",
-                        "cost of a useful hour of consumers with dear restarts",
+                        "cost of a useful hour of consumers with costly restarts",
                         "$/h",
                         market.costPerUsefulHour(dear, all)));
     }
@@ -197,13 +200,14 @@ final class ReliabilityEquilibriumModel implements ReplicationModel {
         return List.of(
                 panel(
                         "threshold",
-                        "At how much more a provider breaks its promise",
-                        "Mean over providers of the ratio of a rival's bid to the promised rate, after each round.",
+                        "Cancellation threshold",
+                        "Ratio of a competing bid to the agreed rate at which a provider cancels; mean over"
+                                + " providers after each round.",
                         "threshold",
                         mean),
                 panel(
                         "spread",
-                        "How far providers are apart",
+                        "Spread of thresholds",
                         "Standard deviation of thresholds over providers, after each round.",
                         "standard deviation",
                         spread));

@@ -103,9 +103,9 @@ final class ReliabilityModel implements ReplicationModel {
         Arrays.setAll(hoursOf, this::usefulHoursPerRound);
         Panel served = new CountPanel(
                 "served",
-                "Who is served",
-                "Useful hours of a consumer in a round of " + HOURS_PER_ROUND
-                        + " hours, by what compute is worth to it and the hours between its checkpoints.",
+                "Hours served by consumer type",
+                "Useful hours per consumer in a round of " + HOURS_PER_ROUND
+                        + " hours, by its value of compute and checkpoint interval.",
                 "consumers",
                 Chart.Axis.linear("useful hours", "h"),
                 tiers.stream()
@@ -116,8 +116,9 @@ final class ReliabilityModel implements ReplicationModel {
                 hoursOf);
         Panel thresholds = new CurvePanel(
                 "threshold",
-                "At how much more a provider breaks its promise",
-                "Mean over providers of the ratio of a rival's bid to the promised rate, after each round.",
+                "Cancellation threshold",
+                "Ratio of a competing bid to the agreed rate at which a provider cancels; mean over"
+                        + " providers after each round.",
                 Chart.Axis.linear("round", ""),
                 Chart.Axis.linear("threshold", ""),
                 round,

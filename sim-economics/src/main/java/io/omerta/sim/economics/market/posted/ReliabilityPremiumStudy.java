@@ -110,18 +110,18 @@ public record ReliabilityPremiumStudy(int rounds) implements EconomicStudy {
                         informed.rate(from, to)));
                 seen.add(new Observation(
                         "completion.naive." + name,
-                        "promises kept by " + whom + ", all paid alike",
+                        "sessions completed by " + whom + ", all paid alike",
                         "%",
                         100 * naive.completion(from, to)));
                 seen.add(new Observation(
                         "completion.informed." + name,
-                        "promises kept by " + whom + ", paid by reliability",
+                        "sessions completed by " + whom + ", paid by reliability",
                         "%",
                         100 * informed.completion(from, to)));
             }
             seen.add(new Observation(
                     "premium",
-                    "how much more reliable providers are paid than fickle ones",
+                    "price premium of reliable over unreliable providers",
                     "%",
                     100 * (rateOf(0) / rateOf(PROVIDERS.size() - 1) - 1)));
             for (int kind = 0; kind < CONSUMERS.size(); kind++) {
@@ -129,8 +129,8 @@ public record ReliabilityPremiumStudy(int rounds) implements EconomicStudy {
                 int to = from + OF_A_KIND;
                 seen.add(new Observation(
                         "gain." + CONSUMERS.get(kind),
-                        "what consumers with a " + CONSUMERS.get(kind)
-                                + " cost of restarts save by paying by reliability",
+                        "savings of consumers with a " + CONSUMERS.get(kind)
+                                + " restart cost from paying by reliability",
                         "%",
                         100 * (1 - informed.costPerUsefulHour(from, to) / naive.costPerUsefulHour(from, to))));
             }
@@ -147,8 +147,8 @@ public record ReliabilityPremiumStudy(int rounds) implements EconomicStudy {
             Arrays.setAll(rates, this::rateOf);
             return List.of(new CountPanel(
                     "rates",
-                    "What a provider is paid by how often it breaks promises",
-                    "Mean rate when consumers offer less to those who break promises more often.",
+                    "Provider's rate by reliability",
+                    "Mean rate when consumers offer less to providers that cancel more often.",
                     "providers",
                     Chart.Axis.linear("rate", "$/h"),
                     PROVIDERS,

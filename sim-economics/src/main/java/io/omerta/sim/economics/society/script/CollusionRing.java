@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class CollusionRing implements Script {
     private static final Doses MADE_UP =
-            new Doses("hours made up a day", "h", List.of(2.0, 10.0, 50.0), Response.RETURN);
+            new Doses("fake hours per day", "h", List.of(2.0, 10.0, 50.0), Response.RETURN);
     private static final int RING = 5;
 
     @Override

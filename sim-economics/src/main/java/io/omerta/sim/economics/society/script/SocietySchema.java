@@ -29,28 +29,25 @@ import java.util.Optional;
 /** Declares the study of a society. */
 public final class SocietySchema implements StudyKinds {
     private static final Key<Script> SCRIPT =
-            Key.required("script", new ChoiceSchema<>(scripts()), "Who lives in it and what they do.");
+            Key.required("script", new ChoiceSchema<>(scripts()), "The population and its behaviour.");
     private static final Key<Long> DAYS = Key.withDefault(
             "days",
             new IntegerSchema(1, 36_500),
             "720",
-            "For how long it is watched. Nothing is measured of an attack that begins later.");
+            "Length of the run. An attack that begins later is not measured.");
     private static final Key<Optional<PolicyRules>> POLICY = Key.withDefault(
             "policy",
             new ChoiceSchema<>(policies()),
             "moderate",
-            "How eager the controller is that moves the parameters of the economy.");
+            "How aggressively the controller adjusts the policy parameters.");
     private static final Key<Levers> LEVERS =
-            Key.withDefault("levers", LeversSchema.ROOT, "{}", "Where the levers of policy stand at first.");
+            Key.withDefault("levers", LeversSchema.ROOT, "{}", "Initial values of the policy parameters.");
     private static final Key<TrustParameters> TRUST =
-            Key.withDefault("trust", TrustSchema.ROOT, "{}", "The constants of trust.");
+            Key.withDefault("trust", TrustSchema.ROOT, "{}", "Parameters of the trust score.");
     private static final Key<AccusationRules> ACCUSATIONS = Key.withDefault(
-            "accusations",
-            TrustSchema.ACCUSATIONS,
-            "{}",
-            "How accusations are heard and how often trades are verified.");
+            "accusations", TrustSchema.ACCUSATIONS, "{}", "Rules for accusations, and how often trades are verified.");
     private static final Key<MoneyParameters> MONEY =
-            Key.withDefault("money", MoneySchema.ROOT, "{}", "The constants of money, read where coins are conserved.");
+            Key.withDefault("money", MoneySchema.ROOT, "{}", "Money parameters; used with coins: conserved.");
     private static final Key<EconomyRules> RULES = Key.withDefault(
             "rules",
             EconomyRulesSchema.ROOT,
@@ -60,8 +57,8 @@ public final class SocietySchema implements StudyKinds {
             "against",
             ChoiceSchema.of(Against.class),
             "nothing",
-            "What else is run with the same luck, to compare with: the same without policy (no-policy), or the same in"
-                    + " which attackers do as much work honestly (honest-use).");
+            "A reference run with the same random numbers: without policy (no-policy), or with attackers"
+                    + " doing the same work honestly (honest-use).");
 
     private static final UnionSchema.Kind<SocietyStudy> KIND = new UnionSchema.Kind<>(
             "society",

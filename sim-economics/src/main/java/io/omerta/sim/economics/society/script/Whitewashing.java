@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class Whitewashing implements Script {
     private static final Doses WAIT =
-            new Doses("days under one name", "d", List.of(60.0, 120.0, 240.0, 480.0), Response.RETURN);
+            new Doses("days per identity", "d", List.of(60.0, 120.0, 240.0, 480.0), Response.RETURN);
     private static final int ATTACKERS_OF_EACH = 2;
 
     @Override
