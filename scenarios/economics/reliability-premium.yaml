@@ -25,9 +25,9 @@ figures:
   - {id: average-completion, label: "jobs completed, threshold 1.8, paid by reliability", metric: completion.informed.average, published: 98.9, tolerance: {absolute: 0.3}}
   - {id: fickle-completion, label: "jobs completed, threshold 1.3, paid by reliability", metric: completion.informed.fickle, published: 94.9, tolerance: {absolute: 0.85}}
   - {id: premium, label: premium for reliability, metric: premium, published: 7.7, tolerance: {absolute: 2.1}}
-  - {id: gain-low, label: what consumers gain whose restarts cost 0.50 $, metric: gain.low, published: 0.1, tolerance: {absolute: 0.4}, verdict: contradicted}
-  - {id: gain-medium, label: what consumers gain whose restarts cost 2 $, metric: gain.medium, published: 1.9, tolerance: {absolute: 0.8}}
-  - {id: gain-high, label: what consumers gain whose restarts cost 5 $, metric: gain.high, published: 3.4, tolerance: {absolute: 1.7}}
+  - {id: gain-low, label: gain of consumers whose restarts cost 0.50 $, metric: gain.low, published: 0.1, tolerance: {absolute: 0.4}, verdict: contradicted}
+  - {id: gain-medium, label: gain of consumers whose restarts cost 2 $, metric: gain.medium, published: 1.9, tolerance: {absolute: 0.8}}
+  - {id: gain-high, label: gain of consumers whose restarts cost 5 $, metric: gain.high, published: 3.4, tolerance: {absolute: 1.7}}
 expect:
   # The published criterion of a market that rewards reliability.
   - {id: reliability-pays, metric: premium, at_least: 5}

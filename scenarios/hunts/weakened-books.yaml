@@ -21,15 +21,25 @@ workload:
   news: {within: 29 min, held_back: true}
   attack: {accounts: [{name: thief, money: 100 cr}, {name: liar, dealt: 49 cr}]}
 variants:
+  # A statement is confirmed after an hour. Without this rule, one-word is violated.
   - {name: hour, set: {workload.without: [hour]}}
+  # The node must be online for that whole hour. Without this rule, one-word is violated.
   - {name: awake, set: {workload.without: [awake]}}
+  # Two different closings conflict. Without this rule, one-word is violated.
   - {name: closings, set: {workload.without: [closings]}}
+  # Claims are confirmed only before the deadline. Without this rule, one-word is violated.
   - {name: deadline, set: {workload.without: [deadline]}}
+  # Money that was claimed too late stays locked. Without this rule, one-word is violated.
   - {name: late, set: {workload.without: [late]}}
+  # An account spends no more than it has. Without this rule, served-once is violated.
   - {name: cover, set: {workload.without: [cover]}}
+  # A lock counts as received with its last signature. Without this rule, one-word is violated.
   - {name: whole, set: {workload.without: [whole]}}
+  # A provider that risks nothing waits two hours. Without this rule, relied-is-paid is violated.
   - {name: rely, set: {workload.without: [rely]}}
+  # Jurors are weighted by trust. Without this rule, one-word is violated.
   - {name: weight, set: {workload.without: [weight]}}
+  # A node that was offline asks its jury. Without this rule, relied-is-paid is violated.
   - {name: vouch, set: {workload.without: [vouch]}}
   - {name: all-rules}
 expect:

@@ -19,18 +19,21 @@ workload:
     - {at: 2 min, consumer: node_0, provider: node_1, amount: 10 cr}
     - {at: 3 min, consumer: node_2, provider: node_3, amount: 10 cr}
 variants:
+  # The fuzzer stops paying, which violates fair-pay.
   - name: served-unpaid-for-ten-minutes
     set:
       workload.changes:
         - transaction: "01@2"
           replace: "ELSE MOST_SERVED(total, lock.rate, lock.amount, ahead)"
           with: "ELSE MOST_SERVED(total, lock.rate, lock.amount, ahead) + DURATION(540)"
+  # The fuzzer voids the lock of a long session, which violates bounded-losses.
   - name: rivals-ignored
     set:
       workload.changes:
         - transaction: "01@2"
           replace: "left = IF begins(lock_hash) == NEVER"
           with: "left = IF lock.amount == 0"
+  # The fuzzer overstates its VM's running time, which violates fair-pay.
   - name: any-count-is-believed
     set:
       workload.changes:
@@ -43,7 +46,9 @@ variants:
         - transaction: "01@2"
           replace: "or count - seen > FORGIVEN(count)"
           with: ""
+  # The fuzzer voids several locks for one provider, which violates bounded-losses.
   - {name: no-allowance, set: {workload.metered.without: [allowance]}}
+  # The fuzzer pays one provider with the receipts for another, which violates bounded-losses.
   - name: receipts-of-any-lock
     set:
       workload.changes:

@@ -15,36 +15,42 @@ workload:
   interval: 5 s
   amount: 20 cr
 variants:
+  # A lock needs a quorum. Without this rule, authorized-lock is violated.
   - name: any-quorum
     set:
       workload.changes:
         - transaction: "00"
           replace: "SIGNERS(result.votes, decision.witnesses, verdict, HASH(decision)) >= QUORUM(LENGTH(decision.witnesses))"
           with: "SIGNERS(result.votes, decision.witnesses, verdict, HASH(decision)) >= 1"
+  # Votes count by signer. Without this rule, authorized-lock is violated.
   - name: repeated-votes
     set:
       workload.changes:
         - transaction: "00"
           replace: "and SIGNED_BY(v, v.witness) ) RETURN LENGTH(DISTINCT(MAP(genuine, v => v.witness)))"
           with: "and SIGNED_BY(v, v.witness) ) RETURN LENGTH(genuine)"
+  # Votes are signed. Without this rule, authorized-lock is violated.
   - name: unsigned-votes
     set:
       workload.changes:
         - transaction: "00"
           replace: "and SIGNED_BY(v, v.witness) ) RETURN LENGTH(DISTINCT(MAP(genuine, v => v.witness)))"
           with: ") RETURN LENGTH(DISTINCT(MAP(genuine, v => v.witness)))"
+  # Funds are reserved only once. Without this rule, reservation-limit is violated.
   - name: no-reservations
     set:
       workload.changes:
         - transaction: "00"
           replace: "reserved = reserved_elsewhere(consumer_segment, intent.consumer_chain_head, session_id)"
           with: "reserved = 0"
+  # The provider signs the lock. Without this rule, authorized-lock is violated.
   - name: unsigned-acknowledgement
     set:
       workload.changes:
         - transaction: "00"
           replace: 'when message.sender == provider and VERIFY(provider, message.provider_signature, "lock", lock_hash)'
           with: "when message.sender == provider"
+  # The consumer's wait has a timeout. Without this rule, ends-in-time is violated.
   - name: endless-acknowledgement
     set:
       workload.changes:
@@ -57,6 +63,7 @@ variants:
                 SEND(provider, LOCK_RELEASED)
             )
           with: "# nobody waits in vain"
+  # A witness's wait has a timeout. Without this rule, ends-in-time is violated.
   - name: endless-promise
     set:
       workload.changes:
@@ -66,6 +73,7 @@ variants:
                 SEND(consumer, LOCK_RELEASE_VOTE { witness peer_id })
             )
           with: "# whoever promises hears how it ended"
+  # A release needs a quorum. Without this rule, declared-invariants is violated.
   - name: release-by-one
     set:
       workload.until: settlement
@@ -73,6 +81,7 @@ variants:
         - transaction: "00"
           replace: "RELEASING -> RELEASED collect LOCK_RELEASE_VOTE from witnesses until QUORUM(LENGTH(witnesses)) by witness"
           with: "RELEASING -> RELEASED collect LOCK_RELEASE_VOTE from witnesses until 1 by witness"
+  # Witnesses sign one settlement. Without this rule, one-result is violated.
   - name: any-settlement
     set:
       workload.until: settlement
@@ -80,6 +89,7 @@ variants:
         - transaction: "02"
           replace: "s => s.session_id == session_id and s.settlement_hash == settlement_hash and"
           with: "s => s.session_id == session_id and"
+  # A witness records a settlement once. Without this rule, settled-once is violated.
   - name: settled-twice
     set:
       workload.until: settlement

@@ -213,7 +213,7 @@ class BadInputTest {
             run {} --variant few   | {}: unknown variant "few"; the scenario has no variants
             replay nowhere           | nowhere is not the directory of a run: it has no traces.json; try out/latest
             diff nowhere {}        | nowhere is not the directory of a run: it has no traces.json; try out/latest
-            report nowhere/latest    | nowhere/latest is not the directory of a run: it has no result.json; "omerta run" makes that link
+            report nowhere/latest    | nowhere/latest is not the directory of a run: it has no result.json; "omerta run" creates that link
             report nowhere           | nowhere is not the directory of a run: it has no result.json; try out/latest
             suite {}               | {} is one scenario, not a suite of them; "omerta run" runs it
             list nowhere             | nowhere is not a folder; give a folder that holds scenario files

@@ -23,8 +23,8 @@ class DocumentedFiguresTest {
     @ParameterizedTest
     @CsvSource({
         "society.md, What attacks return, trust-attacks.yaml",
-        "society.md, What policy costs honest people, policy-cost.yaml",
-        "markets.md, What volunteers are worth, volunteer-costs.yaml"
+        "society.md, Cost of policy, policy-cost.yaml",
+        "markets.md, Gain from volunteers, volunteer-costs.yaml"
     })
     void ofEconomies(String page, String heading, String scenario) throws IOException {
         List<String> documented = Files.readAllLines(Project.ROOT.resolve("sim-economics/docs/" + page)).stream()

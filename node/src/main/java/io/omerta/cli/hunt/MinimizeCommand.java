@@ -105,7 +105,7 @@ public final class MinimizeCommand implements Callable<Integer> {
                             budget.isSpent()
                                     ? "no failing run was found within the budget"
                                     : scenario.name() + ": nothing is violated"
-                                            + (property == null ? "" : " with the id " + property)
+                                            + (property == null ? "" : " under the id " + property)
                                             + "; there is nothing to minimise");
             return (budget.isSpent() ? CliExit.INCONCLUSIVE : CliExit.HELD).code();
         }

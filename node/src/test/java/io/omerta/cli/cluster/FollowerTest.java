@@ -149,7 +149,7 @@ class FollowerTest {
         answers.addAll(Collections.nCopies(100, FollowerTest::silence));
         String message = assertThrows(InvalidInputException.class, () -> follow(new Instant(parts -> {})))
                 .getMessage();
-        assertTrue(message.startsWith("it does not answer\njob job 1 goes on"), message);
+        assertTrue(message.startsWith("it does not answer\njob job 1 is still running"), message);
     }
 
     @Test
@@ -158,7 +158,7 @@ class FollowerTest {
         answers.add(this::interrupted);
         assertFalse(follow(cluster, "--image typo"));
         assertEquals(1, notes.size());
-        assertTrue(notes.get(0).startsWith("job job 1 goes on"), notes.get(0));
+        assertTrue(notes.get(0).startsWith("job job 1 is still running"), notes.get(0));
 
         gone = false;
         JobState waiting = new JobState(4, List.of());

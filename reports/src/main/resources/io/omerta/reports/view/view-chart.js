@@ -93,7 +93,7 @@ var sequence = {
         const ends = { x1: x(from), y1: rows.get(from), x2: x(i) - Math.sign(x(i) - x(from)) * 5, y2: y };
         group.append(svg("line", Object.assign({ class: "hit" }, ends)), svg("line", Object.assign({ class: "arrow" }, ends)));
       }
-      // What never reached a state machine ends on its way.
+      // What never reached a machine ends on its way.
       (of.sends.get(i) || [])
         .filter((each) => !of.received.has(each) && !of.mayComeLater(each) && data.sends.to[each] !== s.node[i] && columnOf(data.sends.to[each]) >= 0)
         .forEach((each) => {

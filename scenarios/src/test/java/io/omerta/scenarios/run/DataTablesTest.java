@@ -161,7 +161,7 @@ class DataTablesTest {
             Delays in microseconds / from,to,delay / a,b,1 ! `` ! line 3 ... set the key unit
             from,to,delay (ticks) / a,b,1 ! `` ! has no unit
             from;to;delay / a;b;1,250 ! `` ! "1,250" ... decimal: comma
-            from,to,delay / a,b,1,5 ! `` ! line 2: "5" stands beyond
+            from,to,delay / a,b,1,5 ! `` ! line 2: "5" is beyond
             São Paulo,b,1 / sao-paulo,c,1 ! `` ! line 2: a host is spelt in two ways
             a,b,1 / a,b,2 ! `` ! repeated: mean
             a,b,1 / c,d,2 ! gaps: detour ! gaps: drop

@@ -42,7 +42,7 @@ class StudiesWithGapsTest {
                     + " it; use --replications 2 or more";
 
     @ParameterizedTest
-    @CsvSource({"'sobol, rows: 8', it has no indices", "morris, between the other points alone"})
+    @CsvSource({"'sobol, rows: 8', it has no indices", "morris, use only the other points"})
     void aDesignWarnsOfPointsWithoutAValue(String method, String consequence) {
         List<String> warnings = design(method, "gossip.t90").warnings();
 
