@@ -27,14 +27,15 @@ final class KeyReference {
 
     /** Describes the allowed values, and adds a section for each object among them. */
     private String values(String path, JsonNode schema) {
+        if (schema.has("properties")) {
+            return object(path, schema);
+        }
         Set<String> choices = new LinkedHashSet<>();
         schema.path("oneOf").forEach(choice -> choices.add(values(path, choice)));
         schema.path("anyOf").forEach(choice -> choices.add(values(path, choice)));
         schema.path("enum").forEach(choice -> choices.add(code(choice)));
         if (!choices.isEmpty()) {
             return String.join(", ", choices);
-        } else if (schema.has("properties")) {
-            return object(path, schema);
         } else if (schema.has("items")) {
             return "list of (" + values(path, schema.get("items")) + ")";
         } else if (schema.path("additionalProperties").isObject()) {
