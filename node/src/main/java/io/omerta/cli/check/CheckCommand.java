@@ -127,9 +127,8 @@ public final class CheckCommand implements Callable<Integer> {
         if (report.verdict() == Report.Verdict.INCONCLUSIVE
                 && report.states() >= options.bounds().states()) {
             terminal.err()
-                    .println(
-                            "not every run was looked at: raise --states, add random runs with --walks N, or explore less,"
-                                    + " such as with --timers LATE; a timer that sends again and again makes states without end");
+                    .println("not every run was checked: raise --states, add random runs with --walks N, or check less,"
+                            + " such as with --timers LATE; a timer that keeps sending creates infinitely many states");
         }
         if (out != null) {
             tries.write(out);

@@ -67,7 +67,7 @@ public final class ComparedScenario {
     public static ComparedScenario load(Path file, String... changes) {
         if (!(ScenarioLoader.load(file, List.of(changes)).subject() instanceof Subject.Mesh mesh)
                 || !(mesh.workload() instanceof SessionsSpec)) {
-            throw new InvalidInputException(file + ": live nodes have sessions, but this scenario has none");
+            throw new InvalidInputException(file + ": only a sessions workload can be compared with live nodes");
         }
         Scenario scenario = ScenarioLoader.load(
                 file, Stream.concat(Stream.of(changes), AS_LIVE.stream()).toList());
@@ -75,18 +75,18 @@ public final class ComparedScenario {
         int nodes = scenario.mesh().network().nodes().count();
         Long durationNanos = scenario.durationNanos();
         if (nodes > NODES_MAX) {
-            throw new InvalidInputException(
-                    file + ": " + nodes + " live nodes are too many for one computer; up to " + NODES_MAX + " are not");
+            throw new InvalidInputException(file + ": " + nodes
+                    + " live nodes are too many for one computer; the limit is " + NODES_MAX + " nodes");
         } else if (!sessions.faulty().isEmpty() || !scenario.mesh().agents().isEmpty()) {
             throw new InvalidInputException(
-                    file + ": live nodes keep to the protocol; leave out faulty nodes and agents");
+                    file + ": live nodes follow the protocol; leave out faulty nodes and agents");
         } else if (!sessions.protocol().changes().equals(ChangedTransactions.NONE)
                 || !sessions.metered().without().isEmpty()) {
             throw new InvalidInputException(
                     file
-                            + ": live nodes run the protocol as it is shipped; leave out workload.changes and workload.metered.without");
+                            + ": live nodes run the built-in protocol; leave out workload.changes and workload.metered.without");
         } else if (durationNanos == null) {
-            throw new InvalidInputException(file + ": live nodes never fall silent; give the scenario a duration");
+            throw new InvalidInputException(file + ": live nodes run until stopped; give the scenario a duration");
         }
         ComparedScenario compared = new ComparedScenario(scenario, sessions, durationNanos);
         if (compared.simulated(0).locks().isEmpty()) {

@@ -81,7 +81,7 @@ public final class SimulatedWay implements Way {
             if (fault instanceof Fault.Crash || fault instanceof Fault.Pause || fault instanceof Fault.Clock) {
                 throw new InvalidInputException("a fault of type "
                         + fault.getClass().getSimpleName().toLowerCase(Locale.ROOT)
-                        + " happens to a node itself; between live nodes there can only be faults of the network");
+                        + " affects a node itself; live nodes support only network faults");
             }
         }
         this.mesh = mesh;

@@ -104,7 +104,7 @@ public final class DevnetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (machines == ConfigKey.MachineKind.NONE) {
-            throw new CommandLine.ParameterException(spec.commandLine(), "a session needs a machine: process or qemu");
+            throw new CommandLine.ParameterException(spec.commandLine(), "a session needs a VM: process or qemu");
         }
         if (nodes < Devnet.NODES_MIN || nodes > NODES_MAX) {
             throw new CommandLine.ParameterException(
@@ -118,12 +118,12 @@ public final class DevnetCommand implements Callable<Integer> {
     private @Nullable FaultProxy proxy() throws IOException {
         if (faults == null) {
             if (spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
-                terminal.err().println(Warnings.note("--seed has no effect: it is that of the draws of --faults"));
+                terminal.err().println(Warnings.note("--seed has no effect without --faults"));
             }
             return null;
         }
         if (!(ScenarioLoader.load(faults, List.of()).subject() instanceof Subject.Mesh)) {
-            throw new InvalidInputException(faults + ": this scenario has no network, and hence no faults of one");
+            throw new InvalidInputException(faults + ": this scenario has no network, so it has no network faults");
         }
         Scenario scenario = ScenarioLoader.load(faults, List.of("network.nodes=" + nodes));
         if (!scenario.variants().isEmpty() || scenario.swarm() != null) {

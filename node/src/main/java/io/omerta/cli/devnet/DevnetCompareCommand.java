@@ -50,7 +50,7 @@ final class DevnetCompareCommand implements Callable<Integer> {
         ComparedScenario scenario = ComparedScenario.load(file, changes.toArray(String[]::new));
         terminal.err()
                 .println("this takes up to " + (scenario.durationNanos() / 1_000_000_000 + 60)
-                        + " s: live nodes live in real time");
+                        + " s: live nodes run in real time");
         return DevnetFolder.use(terminal, null, folder -> {
             SessionComparison comparison = scenario.run(folder, terminal.err().stream());
             print(comparison);
@@ -71,20 +71,20 @@ final class DevnetCompareCommand implements Callable<Integer> {
             terminal.out()
                     .println("session " + session.id().substring(0, 8) + " of " + session.consumer() + ": "
                             + (session.otherOutcomes().isEmpty() ? "the same outcome" : "another outcome") + "; "
-                            + session.machines() + " machines, " + session.liveMessages()
+                            + session.machines() + " state machines, " + session.liveMessages()
                             + " messages, in the simulator " + session.simulatedMessages());
             session.otherOutcomes().forEach(difference -> terminal.out().println("  " + difference));
             session.otherCounts().forEach(difference -> terminal.out().println("  " + difference));
         }
         terminal.out()
-                .println("counts of messages that no run in the simulator had: " + comparison.unusualCounts()
-                        + "; of these runs one has " + comparison.unusualCountsMax() + " that no other had");
+                .println("message counts that no simulated run had: " + comparison.unusualCounts()
+                        + "; between simulated runs, up to " + comparison.unusualCountsMax() + " differ");
         Delays delays = comparison.delays();
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("delays in ms", "messages", "10 %", "50 %", "90 %", "99 %"));
         rows.add(row("simulator", delays.simulated()));
         rows.add(row("live nodes", delays.live()));
-        rows.add(row("of it the network", delays.transit()));
+        rows.add(row("network share", delays.transit()));
         new TextTable(rows, List.of(false, true, true, true, true, true))
                 .print(terminal.out(), TextTable.widthColumns(terminal));
         terminal.out()

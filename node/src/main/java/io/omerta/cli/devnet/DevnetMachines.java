@@ -57,7 +57,7 @@ final class DevnetMachines {
             QemuCheck.find();
             // The machines look up no names, and hence ask nobody.
             Devnet devnet = Devnet.foundWithMachines(folder, nodes, "127.0.0.1:9");
-            say.accept("making an image out of Debian's packages");
+            say.accept("building an image from Debian's packages");
             NodeFolder consumer = devnet.folders().get(CONSUMER);
             ImageStore images = new ImageStore(consumer.images());
             images.name("small", SmallImage.make(images, line -> {}));
@@ -88,16 +88,16 @@ final class DevnetMachines {
             JsonNode rented = ask(wish);
             String id = rented.path("id").asText();
             MachineSsh ssh = new MachineSsh(socket, id, rented.path("key").asText());
-            tell("the machine " + id + " answers");
+            tell("the VM " + id + " answers");
             String page = output(ssh, "wget -q -O - http://consumer:" + web.getLocalPort() + "/");
-            require(page.equals(PAGE), "the machine has fetched \"" + page + "\" instead of the page");
+            require(page.equals(PAGE), "the VM has fetched \"" + page + "\" instead of the page");
             tell("it has fetched a page through its consumer");
             TimeUnit.SECONDS.sleep(Math.max(KEPT_SECONDS_MIN, seconds));
             ask(DeskClient.command("release").put("id", id));
             tell("released");
             JsonNode over = awaitEnd(id, patienceSeconds);
             String paid = over.path("credits_paid").asText();
-            require(!paid.equals("0"), "the session is settled, but the provider has got nothing");
+            require(!paid.equals("0"), "the session is settled, but the provider was paid nothing");
             tell("settled: " + paid + " credits for "
                     + over.path("credits_per_hour").asText() + " an hour");
         } catch (RentException e) {

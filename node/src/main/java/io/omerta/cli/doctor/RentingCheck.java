@@ -31,7 +31,7 @@ public final class RentingCheck {
             return List.of(new MachineCheck(NAME, MachineCheck.Status.WARN, String.valueOf(e.getMessage()), ""));
         } catch (IOException e) {
             return List.of(new MachineCheck(
-                    NAME, MachineCheck.Status.OK, "not possible here, and not needed else: " + e.getMessage(), ""));
+                    NAME, MachineCheck.Status.OK, "not possible here; only providers need it: " + e.getMessage(), ""));
         }
         Scopes scopes = Scopes.find();
         return List.of(confinement(found, scopes), guest(terminal, found, scopes, node));

@@ -12,8 +12,8 @@ public final class OmtRoot {
     @Option(
             names = "--root",
             paramLabel = "DIR",
-            description = "Look for imports here (default: beside each file, and in the directories around it"
-                    + " up to the present one).")
+            description = "Look for imports here (default: beside each file, and in its parent directories up to the"
+                    + " current one).")
     private @Nullable Path root;
 
     /** Takes the directory as one that was named in another folder. */

@@ -67,7 +67,7 @@ final class MachineListCommand implements Callable<Integer> {
                 .print(terminal.out(), TextTable.widthColumns(terminal));
         for (JsonNode machine : machines) {
             machine.path("refused_places").properties().forEach(place -> terminal.out()
-                    .println(machine.path("id").asText() + " was not let to " + DeskClient.printable(place.getKey())
+                    .println(machine.path("id").asText() + " was blocked from " + DeskClient.printable(place.getKey())
                             + (place.getValue().asLong() == 1 ? "" : ", " + place.getValue() + " times")));
             machine.path("forwarded_ports").properties().forEach(port -> terminal.out()
                     .println("127.0.0.1:" + port.getKey() + " leads to port " + port.getValue() + " of "

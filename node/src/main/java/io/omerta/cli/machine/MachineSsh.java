@@ -136,7 +136,7 @@ public record MachineSsh(Path socket, String id, String key) {
             ssh = builder.start();
         } catch (IOException e) {
             throw new NodeRefusedException(
-                    "ssh is not there; on Debian and Ubuntu \"apt-get install openssh-client\" brings it", e);
+                    "ssh is not installed; on Debian and Ubuntu run \"apt-get install openssh-client\"", e);
         }
         CompletableFuture<Optional<IOException>> output =
                 CompletableFuture.supplyAsync(() -> passOn(ssh), work -> new Thread(work, "output of ssh").start());

@@ -72,9 +72,8 @@ public final class MachineWishOptions {
             names = "--disk",
             paramLabel = "SIZE",
             description =
-                    "A second disk of this size, which the provider encrypts; an image of your own finds its name in"
-                            + " omerta.scratch of the kernel's command line, the small one mounts it at /scratch."
-                            + " With a cloud image, the size of its only disk (default: the image's).")
+                    "Size of an encrypted scratch disk, mounted at /scratch; your own kernel finds its device in"
+                            + " the parameter omerta.scratch. With a cloud image, the size of its only disk (default: the image's).")
     private String disk = "";
 
     @Option(
@@ -96,17 +95,15 @@ public final class MachineWishOptions {
     @Option(
             names = "--allow",
             paramLabel = "WHERE",
-            description =
-                    "Where it may go beside everything public: an address, a network or local:PORT for a port of this"
-                            + " computer; a name closes all that is not named; \"none\" leaves SSH alone.")
+            description = "A private address, a network or local:PORT (this computer) that the VM may reach besides"
+                    + " the internet. A host name blocks everything that is not listed; \"none\" allows only SSH.")
     private List<String> allow = new ArrayList<>();
 
     @Option(
             names = "--network",
             paramLabel = "NAME",
-            description =
-                    "Give it a place in a private network, where VMs that you rent with the same name reach each"
-                            + " other as worker-0.swarm, worker-1.swarm and so on (default: it is alone). Not for a swarm, which has its own.")
+            description = "Join a private network, in which your VMs reach each other as worker-0.swarm,"
+                    + " worker-1.swarm and so on (default: none). Batch jobs have their own.")
     private String network = "";
 
     @Option(

@@ -50,8 +50,9 @@ final class NodeReplayCommand implements Callable<Integer> {
         }
         if (result.difference() == null && result.steps() == 0) {
             terminal.out()
-                    .println("nothing was compared: the recording holds no input. The node has not begun to act, or its"
-                            + " journal is longer than recording.max_size");
+                    .println(
+                            "nothing was compared: the recording holds no input. The node has not processed any, or its"
+                                    + " journal is longer than recording.max_size");
             return CliExit.INCONCLUSIVE.code();
         }
         if (result.difference() == null) {

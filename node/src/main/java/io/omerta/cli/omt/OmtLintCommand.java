@@ -128,6 +128,6 @@ final class OmtLintCommand implements Callable<Integer> {
         long fixable = report.diagnostics().stream()
                 .filter(diagnostic -> !diagnostic.fixes().isEmpty())
                 .count();
-        return fix || fixable == 0 ? "" : fixable + " of them can be mended with --fix\n";
+        return fix || fixable == 0 ? "" : fixable + " of them can be fixed with --fix\n";
     }
 }

@@ -90,7 +90,7 @@ public final class ContainerImage {
                                         .map(ContainerImage::name)
                                         .distinct()
                                         .collect(Collectors.joining(", "))
-                                + ", and machines are " + architecture.word()
+                                + ", and VMs are " + architecture.word()
                                 + " with Linux; build or pull it with \"--platform linux/" + architecture.word()
                                 + "\"");
     }

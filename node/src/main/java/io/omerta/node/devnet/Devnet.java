@@ -205,8 +205,7 @@ public final class Devnet implements AutoCloseable {
         long until = System.nanoTime() + PATIENCE_NANOS;
         while (!running.stream().allMatch(node -> directPeers(node) == running.size() - 1)) {
             if (System.nanoTime() - until > 0) {
-                throw new NodeRefusedException(
-                        "the nodes do not reach each other: there may be too much going on here");
+                throw new NodeRefusedException("the nodes do not reach each other; this computer may be overloaded");
             }
             Thread.sleep(POLL_MILLIS);
         }

@@ -92,12 +92,12 @@ public final class SessionLife {
         SessionKey lock = key(ShippedTransactions.MONEY_LOCK, session, "Consumer");
         owners.awaitState(CONSUMER, lock, "LOCKED", "DONE");
         long rate = number(owners.variable(CONSUMER, lock, "lock"), "rate");
-        tell("00 escrow lock: " + members.get(CONSUMER).name() + " has set " + credits(AMOUNT) + " aside for "
+        tell("00 escrow lock: " + members.get(CONSUMER).name() + " has locked " + credits(AMOUNT) + " for "
                 + members.get(PROVIDER).name() + ", at " + credits(rate) + " an hour");
         owners.awaitState(CONSUMER, key(ShippedTransactions.METERING, session, "Consumer"), "METERED");
         tell(String.format(
                 Locale.ROOT,
-                "01 attestation: the machine runs and is paid for by the second, %.1f s after it was asked for",
+                "01 attestation: the VM runs and is paid for by the second, %.1f s after the request",
                 (System.nanoTime() - askedNanos) / 1e9));
         Thread.sleep(sessionMillis);
         owners.trigger(
@@ -144,7 +144,7 @@ public final class SessionLife {
                 ValueList.of(members.get(CONSUMER).id()));
         owners.awaitState(ASKING, query, "COMPLETE");
         tell("03 state query: " + ((ValueList) owners.variable(ASKING, query, "answered")).size()
-                + " nodes have told " + members.get(ASKING).name() + " what "
+                + " nodes have reported to " + members.get(ASKING).name() + " what "
                 + members.get(CONSUMER).name() + " can spend");
     }
 

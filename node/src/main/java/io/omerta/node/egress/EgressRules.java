@@ -92,10 +92,10 @@ public final class EgressRules {
         boolean validPort = colon < 0 || (port.matches("[1-9][0-9]{0,4}") && Integer.parseInt(port) <= PORT_MAX);
         boolean isName = !where.matches("[0-9./]*") && NAME.matcher(where).matches();
         if (!validPort || (!isName && !Network.isOne(where))) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" is no place: write an address (192.168.1.20), a network"
-                            + " (192.168.1.0/24) or a name (example.org, *.example.org), with or without a port (:443),"
-                            + " a port of this computer (local:8080), or none");
+            throw new IllegalArgumentException("\"" + text
+                    + "\" is not a destination: write an address (192.168.1.20), a network (192.168.1.0/24) or a"
+                    + " name (example.org, *.example.org), with or without a port (:443), a port of this computer"
+                    + " (local:8080), or none");
         }
         int number = colon < 0 ? ANY_PORT : Integer.parseInt(port);
         if (isName) {

@@ -43,7 +43,7 @@ record NameServer(InetSocketAddress server) implements Names {
             answer = byConnection(question);
         }
         if (!DnsMessage.answers(question, answer) || DnsMessage.isFailure(answer)) {
-            throw new IOException("the name server " + server + " cannot tell");
+            throw new IOException("the DNS server " + server + " returned an error");
         }
         return answer;
     }
@@ -70,7 +70,7 @@ record NameServer(InetSocketAddress server) implements Names {
                 }
             }
         }
-        throw new IOException("the name server " + server + " does not answer");
+        throw new IOException("the DNS server " + server + " does not answer");
     }
 
     private byte[] byConnection(byte[] question) throws IOException {

@@ -19,7 +19,7 @@ public final class FileTrouble {
         } else if (trouble instanceof NoSuchFileException) {
             return "it does not exist";
         } else if (trouble instanceof FileAlreadyExistsException || trouble instanceof NotDirectoryException) {
-            return "there is a file of this name, which is no folder";
+            return "there is a file of this name, which is not a folder";
         }
         String reason = trouble instanceof FileSystemException of ? of.getReason() : trouble.getMessage();
         return reason == null ? trouble.toString() : reason;

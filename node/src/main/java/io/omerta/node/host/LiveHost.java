@@ -332,7 +332,7 @@ public final class LiveHost implements AutoCloseable {
         private boolean mayAct() {
             if (over) {
                 throw new IllegalStateException(
-                        setup.name() + ": a machine used its effects after the call they were for");
+                        setup.name() + ": a state machine used its effects after the call they were for");
             }
             return phase != Phase.HALTED;
         }

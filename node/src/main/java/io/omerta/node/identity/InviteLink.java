@@ -69,12 +69,12 @@ public final class InviteLink {
     public static Invite parse(String link, Instant now) {
         String text = link.strip();
         if (!text.startsWith(PREFIX)) {
-            throw new InvalidIdentityException("this is no invite: an invite begins with " + PREFIX);
+            throw new InvalidIdentityException("this is not an invite: an invite begins with " + PREFIX);
         }
         Invite invite = invite(json(text));
         if (!invite.isIntact()) {
             throw new InvalidIdentityException(
-                    "the invite was changed after it was made; ask for it again, on a way that you trust");
+                    "the invite was changed after it was made; ask for it again, over a channel that you trust");
         }
         Invite.Terms terms = invite.terms();
         if (terms != null && now.isAfter(terms.expiresAt())) {
@@ -147,6 +147,6 @@ public final class InviteLink {
     }
 
     private static InvalidIdentityException incomplete() {
-        return new InvalidIdentityException("the invite is not whole: copy all of it, from " + PREFIX + " to the end");
+        return new InvalidIdentityException("the invite is incomplete: copy all of it, from " + PREFIX + " to the end");
     }
 }

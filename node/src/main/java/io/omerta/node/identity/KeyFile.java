@@ -109,7 +109,7 @@ public final class KeyFile {
         String found = root.path("kind").asText();
         if (!format.equals(FORMAT)) {
             throw new InvalidIdentityException(
-                    file + ": is no key file of this version, which begin with the format \"" + FORMAT + "\"");
+                    file + ": is not a key file of this version; expected the format \"" + FORMAT + "\"");
         }
         if (!found.equals(kind.label)) {
             throw new InvalidIdentityException(file + ": holds the key of a" + (found.startsWith("i") ? "n " : " ")
@@ -118,7 +118,7 @@ public final class KeyFile {
         byte[] secret = root.has("sealed") ? unsealed(file, root, kind, passphrase) : bytes(file, root.path("secret"));
         if (secret.length != SECRET_BYTES
                 || !kind.id(secret).equals(root.path("id").asText())) {
-            throw damaged(file, "the key is not that of its id");
+            throw damaged(file, "the key does not match its id");
         }
         return secret;
     }
@@ -135,10 +135,10 @@ public final class KeyFile {
                 sealed.path("passes").asInt(),
                 ByteString.of(bytes(file, sealed.path("salt"))));
         if (!sealed.path("by").asText().equals("argon2id") || !seal.isWithinBounds()) {
-            throw damaged(file, "it does not say how it is sealed");
+            throw damaged(file, "it does not say how it is encrypted");
         }
         if (passphrase == null) {
-            throw new InvalidIdentityException(file + ": is sealed; give the passphrase, with --passphrase-file");
+            throw new InvalidIdentityException(file + ": is encrypted; give the passphrase, with --passphrase-file");
         }
         byte[] secret = seal.open(passphrase, kind.label, bytes(file, sealed.path("secret")));
         if (secret == null) {
@@ -155,16 +155,16 @@ public final class KeyFile {
             }
         } catch (IOException e) {
             // The parser's message quotes what it read, which may be a part of the key.
-            throw damaged(file, "it is not whole JSON");
+            throw damaged(file, "it is not valid JSON");
         }
-        throw damaged(file, "it is no JSON object");
+        throw damaged(file, "it is not a JSON object");
     }
 
     private static byte[] bytes(Path file, JsonNode node) {
         try {
             return Base64.getDecoder().decode(node.asText());
         } catch (IllegalArgumentException e) {
-            throw damaged(file, "a key in it is not whole Base64");
+            throw damaged(file, "a key in it is not valid Base64");
         }
     }
 

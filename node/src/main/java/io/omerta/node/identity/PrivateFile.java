@@ -38,7 +38,7 @@ final class PrivateFile {
                 }
             }
             if (Files.size(file) > BYTES_MAX) {
-                throw new InvalidIdentityException(file + ": is no key file: it has " + Files.size(file) + " bytes");
+                throw new InvalidIdentityException(file + ": is not a key file: it has " + Files.size(file) + " bytes");
             }
             return Files.readAllBytes(file);
         } catch (NoSuchFileException e) {

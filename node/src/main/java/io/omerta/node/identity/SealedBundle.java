@@ -74,11 +74,11 @@ public final class SealedBundle {
     public static Map<String, byte[]> read(Path file, char @Nullable [] passphrase) {
         try {
             if (Files.size(file) > BYTES_MAX) {
-                throw new InvalidIdentityException(file + ": is no backup of a node: it is too long");
+                throw new InvalidIdentityException(file + ": is not a backup of a node: it is too long");
             }
             DataInputStream in = new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(file)));
             if (!Arrays.equals(in.readNBytes(MARK.length), MARK)) {
-                throw new InvalidIdentityException(file + ": is no backup of a node, or of a later version");
+                throw new InvalidIdentityException(file + ": is not a backup of a node, or is from a newer version");
             }
             byte[] archive = in.readBoolean() ? unsealed(file, in, passphrase) : in.readAllBytes();
             Map<String, byte[]> content = new LinkedHashMap<>();
@@ -103,7 +103,7 @@ public final class SealedBundle {
             throw new InvalidIdentityException(file + ": is damaged; take another backup");
         }
         if (passphrase == null) {
-            throw new InvalidIdentityException(file + ": is sealed; give its passphrase, with --seal-file");
+            throw new InvalidIdentityException(file + ": is encrypted; give its passphrase, with --seal-file");
         }
         byte[] archive = seal.open(passphrase, LABEL, in.readAllBytes());
         if (archive == null) {

@@ -130,7 +130,7 @@ public final class ImageStore {
                 });
             }
             if (!Hash.of(digest.digest()).equals(part.hash())) {
-                throw new IOException("a part of the image is damaged: its hash is another");
+                throw new IOException("a part of the image is damaged: its hash does not match");
             }
             keep(draft, file(part));
         } finally {

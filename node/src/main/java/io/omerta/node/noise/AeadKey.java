@@ -92,7 +92,7 @@ public final class AeadKey {
             cipher.updateAAD(associated, associatedFrom, associatedLength);
             return cipher.doFinal(plain, from, length, sealed, at);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("sealing failed", e);
+            throw new IllegalStateException("encryption failed", e);
         }
     }
 
@@ -124,7 +124,7 @@ public final class AeadKey {
         } catch (ShortBufferException e) {
             throw new IllegalArgumentException("no room for " + (length - TAG_BYTES) + " bytes", e);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("opening failed", e);
+            throw new IllegalStateException("decryption failed", e);
         }
     }
 

@@ -7,6 +7,6 @@ public final class NoRecordingException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     NoRecordingException(Path file, Throwable cause) {
-        super(file + ": is no recording of this version of the program", cause);
+        super(file + ": is not a recording of this version of the program", cause);
     }
 }

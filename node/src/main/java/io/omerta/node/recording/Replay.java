@@ -62,7 +62,7 @@ public final class Replay {
             String difference = difference(step, again, heard);
             state = again.state().get();
             if (difference == null && !state.equals(step.state())) {
-                difference = "comes to state " + state + ", recorded was " + step.state();
+                difference = "reaches state " + state + ", but the recording has " + step.state();
             }
             if (difference != null) {
                 return new Result(i, state, "input " + (i + 1) + ", " + step.inWords() + ": " + difference);
@@ -81,7 +81,7 @@ public final class Replay {
         if (!heard.isExhausted()) {
             return "does not ask for all that was asked for when it was recorded";
         }
-        return Arrays.equals(digest.value(), step.effects()) ? null : "does something else than what was recorded";
+        return Arrays.equals(digest.value(), step.effects()) ? null : "its effects differ from the recording";
     }
 
     private static List<Step> steps(Path file) {

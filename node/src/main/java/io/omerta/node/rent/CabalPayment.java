@@ -50,7 +50,7 @@ public final class CabalPayment implements Payment {
 
     private void trigger(SessionKey session, String trigger, Value... arguments) {
         if (!peer.command(new SessionCommand.Trigger(session, trigger, List.of(arguments)))) {
-            throw new RentException("the node has too much to do to take a command; try again in a moment");
+            throw new RentException("the node is too busy to take a command; try again in a moment");
         }
     }
 

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The owner's commands about machines. */
 final class DeskCommands implements MachineDesk.Handler {
-    private static final String LOST = "there is no VM: its lock still waits for witnesses, or its session was"
-            + " lost with a backup that was put back; \"omerta node wallet\" shows what it has cost";
+    private static final String LOST =
+            "there is no VM: its lock still waits for witnesses, or its session was lost when a backup"
+                    + " was restored; \"omerta node wallet\" shows what it has cost";
 
     private static final int PORT_MAX = 65_535;
     private static final long TELL_SECONDS = 10;

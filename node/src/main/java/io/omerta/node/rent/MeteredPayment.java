@@ -52,15 +52,15 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     private static final Map<String, String> REASONS = Map.of(
             "TIME_IS_OVER", "the time was over",
             "UNPAID", "the provider has got no receipts for longer than a VM may pause",
-            "MONEY_IS_OVER", "all that was set aside is spent",
+            "MONEY_IS_OVER", "the locked amount is spent",
             "UNSERVED", "the VM could not be reached, or its provider counts more time than it was seen",
             "NO_MACHINE", "the provider did not create the VM in time",
             "MACHINE_DIED", "the VM has ended by itself, or its provider's node has stopped",
             "PROVIDER_LEAVES", "the provider has ended the session");
 
     private static final String TOO_LATE =
-            "the provider does not know this node yet, and would begin in two hours; rent from somebody who does, or try this one"
-                    + " again when it has risked less on others";
+            "the provider does not trust this node yet, and would begin in two hours; rent from one that"
+                    + " does, or try again when it has less at risk with strangers";
 
     /** Where a lock is still being made; the next one of the account has to wait for it. */
     private static final Set<String> LOCKING = Set.of(
@@ -168,7 +168,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     private void command(SessionCommand command) {
         if (!peer.command(command)) {
-            throw new RentException("the node has too much to do to take a command; try again in a moment");
+            throw new RentException("the node is too busy to take a command; try again in a moment");
         }
     }
 
@@ -220,7 +220,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                     Stage.OVER, why.isEmpty() ? "the lock failed" : explained(why), 0, why.equals(NO_MONEY));
         }
         return refused.contains(session)
-                ? new Standing(Stage.OVER, "the node has too much to do to take a command; try again in a moment", 0)
+                ? new Standing(Stage.OVER, "the node is too busy to take a command; try again in a moment", 0)
                 : new Standing(Stage.LOCKING, "", 0);
     }
 

@@ -25,9 +25,8 @@ final class Obstacles {
                 .map(MeshStatus.Peer::usedUpRelay)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .map(
-                        relay -> "the relay " + ShortPeerId.of(relay)
-                                + " has carried all that it does for a member in an hour (its operator can raise relay.per_hour)")
+                .map(relay -> "the relay " + ShortPeerId.of(relay)
+                        + " has reached its hourly limit for this member (its operator can raise relay.per_hour)")
                 .orElse("");
     }
 }

@@ -187,7 +187,7 @@ public record Offer(
             return "has " + (memoryBytes >> 20) + " MiB of memory";
         }
         if (wish.start().cloud() && !cloudImages) {
-            return "knows no cloud images";
+            return "does not support cloud images";
         }
         if (scratchBytes < wish.size().scratchBytes()) {
             return (scratchBytes == 0 ? "has no disk" : "has " + (scratchBytes >> 20) + " MiB of disk") + " where "
@@ -198,7 +198,7 @@ public record Offer(
         if (!goesOn && hours <= (wish.seconds() - 1) / 3_600) {
             return "lasts " + hours + " h at most" + (renews ? " while this node is away" : " and does not renew");
         }
-        return networks || wish.network().isEmpty() ? "" : "knows no private networks";
+        return networks || wish.network().isEmpty() ? "" : "does not support private networks";
     }
 
     /** Why nobody can serve a wish now, in one line. */

@@ -95,7 +95,7 @@ final class NeighbourClocks implements AutoCloseable {
         if (now.isHeld()) {
             judge(now);
         } else if (wasHeld) {
-            log.info("this node goes by the computer's clock again");
+            log.info("this node uses the computer's clock again");
         }
         wasHeld = now.isHeld();
         askTheNew();
@@ -160,9 +160,8 @@ final class NeighbourClocks implements AutoCloseable {
         long now = clock.wallNanos();
         long latest = clock.latestNanos();
         return latest > now + ClockVotes.SKEW_NANOS
-                ? Optional.of(
-                        "this node has run with a clock that was ahead, and its books do not go back: it neither pays"
-                                + " nor is paid until " + text(latest))
+                ? Optional.of("this node has run with a clock that was ahead, and its ledger cannot go back: it neither"
+                        + " pays nor is paid until " + text(latest))
                 : Optional.empty();
     }
 

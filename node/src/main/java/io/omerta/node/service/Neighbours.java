@@ -70,7 +70,7 @@ final class Neighbours {
         if (clocks.say(peer)) {
             log.warn(
                     "a peer's clock differs from this one's by more than " + GossipNode.CLOCK_SKEW_MILLIS / 1_000
-                            + " s, so neither heeds the other",
+                            + " s, so they ignore each other",
                     "peer",
                     names.text(peer));
         }
@@ -116,7 +116,7 @@ final class Neighbours {
 
             @Override
             public void lacksIpv6() {
-                log.info("this machine has no IPv6; peers that have nothing else are reached through others");
+                log.info("this computer has no IPv6; IPv6-only peers are reached through relays");
                 next.lacksIpv6();
             }
 

@@ -59,7 +59,7 @@ final class NewFolder {
 
     private NodeRefusedException unusable(IOException e) {
         return new NodeRefusedException(
-                root + ": the folder cannot be made or is another's: " + FileTrouble.reason(e), e);
+                root + ": the folder cannot be created, or belongs to another user: " + FileTrouble.reason(e), e);
     }
 
     /**
@@ -105,8 +105,7 @@ final class NewFolder {
             // What else is in the folder would be the owner's alone from now on, and might be taken for a part of the
             // node.
             if (!names().isEmpty()) {
-                throw new NodeRefusedException(
-                        root + ": the folder is not empty; a node needs one of its own, which it makes itself");
+                throw new NodeRefusedException(root + ": the folder is not empty; give a new or empty one");
             }
             Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {

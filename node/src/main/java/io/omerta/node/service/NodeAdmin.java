@@ -257,9 +257,9 @@ final class NodeAdmin implements AdminSocket.Handler {
                 .put(
                         "next",
                         keys.areChanging()
-                                ? "give those who are to stay an invite, for \"omerta node rekey INVITE\"; when all have it, each:"
+                                ? "send an invite to each member that stays, for \"omerta node rekey INVITE\"; then each runs"
                                         + " \"omerta node rekey done\""
-                                : "do this on every member: who has only the former key is left out within three minutes of"
+                                : "do this on every member; a node with only the old key is excluded within three minutes of"
                                         + " the last one");
     }
 
@@ -314,7 +314,7 @@ final class NodeAdmin implements AdminSocket.Handler {
         }
         if (hosts.isEmpty()) {
             throw new NodeRefusedException(
-                    "nobody has told this node yet where it can be reached; say it: \"omerta node invite HOST:PORT\"");
+                    "this node does not know its public address yet; give it: \"omerta node invite HOST:PORT\"");
         }
         List<BootstrapPeer> bootstrap = new ArrayList<>();
         for (String host : hosts) {

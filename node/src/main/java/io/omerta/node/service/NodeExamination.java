@@ -120,7 +120,7 @@ public final class NodeExamination {
         if (free < DISK_BYTES_MIN) {
             throw NodeRefusedException.passing(
                     folder.root() + ": the disk has " + (free >> 20) + " MiB left; a node needs "
-                            + (DISK_BYTES_MIN >> 20) + " MiB to write down what it does",
+                            + (DISK_BYTES_MIN >> 20) + " MiB for its journal",
                     null);
         }
     }

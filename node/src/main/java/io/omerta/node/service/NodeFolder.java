@@ -439,14 +439,13 @@ public record NodeFolder(Path root) {
             throw new NodeRefusedException(root + ": the folder belongs to another user, as whom the node must be run");
         }
         if (origin().isRestoring()) {
-            throw new NodeRefusedException(
-                    root
-                            + ": \"omerta node restore\" has not come to its end here; if it does not run any more, run it again");
+            throw new NodeRefusedException(root
+                    + ": \"omerta node restore\" has not finished here; if it does not run any more, run it again");
         }
         if (origin().isMaking()) {
             throw new NodeRefusedException(
                     root
-                            + ": \"omerta node init\" or \"join\" has not come to its end here; if it does not run any more, run it again");
+                            + ": \"omerta node init\" or \"join\" has not finished here; if it does not run any more, run it again");
         }
         if (!Files.exists(chain())) {
             throw new NodeRefusedException(

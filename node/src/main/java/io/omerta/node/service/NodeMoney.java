@@ -39,7 +39,7 @@ final class NodeMoney {
     private static final String LOCKED = "MONEY_LOCK";
     private static final String PAID = "MONEY_PAID";
     private static final String CLOSED = "MONEY_CLOSED";
-    private static final String BUSY = "the node has too much to do to take a command; try again in a moment";
+    private static final String BUSY = "the node is too busy to take a command; try again in a moment";
     private static final int LISTED_MAX = 50;
 
     private final RunningNode node;
@@ -276,7 +276,7 @@ final class NodeMoney {
         throw new NodeRefusedException("this node can spend " + amounts
                 + (reserve > 0
                         ? "; another " + Amount.text(reserve) + " are its reserve, which --from-reserve pays from"
-                        : ", since setting money aside costs " + Amount.text(wallet.lockMicros())
+                        : ", since a lock costs " + Amount.text(wallet.lockMicros())
                                 + "; \"omerta node wallet\" shows what is locked or on its way"));
     }
 

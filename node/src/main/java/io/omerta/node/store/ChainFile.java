@@ -48,7 +48,7 @@ public final class ChainFile {
                     ? new Anchor.Genesis(owner)
                     : new Anchor.After(chain.checkpoint(), chain.head().timeMillis());
             if (!(ChainSegment.CODEC.parse(page) instanceof Parsed.Read<ChainSegment> read)) {
-                throw JournalException.foreign(file, "this is no chain of this version");
+                throw JournalException.foreign(file, "this is not a chain of this version");
             }
             SegmentVerdict verdict = verifier.verify(read.record(), anchor);
             if (!(verdict instanceof SegmentVerdict.Valid valid)) {

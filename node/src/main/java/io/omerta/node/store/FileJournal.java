@@ -241,7 +241,7 @@ public final class FileJournal implements Journal, Closeable {
             channel.force(false);
             markSynced();
         } catch (IOException e) {
-            throw fail("bring the journal to the disk", e);
+            throw fail("flush the journal to disk", e);
         }
     }
 

@@ -25,7 +25,7 @@ record JournalScan(int entries, long goodBytes, int checksum, @Nullable String d
                 .findFirst();
         boolean isEarlier = earlier.isPresent();
         if (!isEarlier && !begins(file, JournalFormat.mark(), common)) {
-            return empty("this is no journal, or one of a later version");
+            return empty("this is not a journal, or is from a newer version");
         }
         if (common < JournalFormat.MARK_BYTES) {
             return empty(null);
@@ -38,7 +38,7 @@ record JournalScan(int entries, long goodBytes, int checksum, @Nullable String d
             int header = file.getInt(at + Integer.BYTES);
             if (header != JournalFormat.lengthChecksum(checksum, length) || length < 0) {
                 return new JournalScan(
-                        entries, at, checksum, unwritten(file, at, "the length of an entry is not right"), isEarlier);
+                        entries, at, checksum, unwritten(file, at, "an entry has a wrong length"), isEarlier);
             }
             int begin = at + JournalFormat.HEADER_BYTES;
             if (file.limit() - begin - JournalFormat.TRAILER_BYTES < length) {
@@ -48,7 +48,7 @@ record JournalScan(int entries, long goodBytes, int checksum, @Nullable String d
             file.get(begin, entry);
             int end = JournalFormat.checksum(header, ByteBuffer.wrap(entry));
             if (file.getInt(begin + length) != end) {
-                return new JournalScan(entries, at, checksum, "the content of an entry is not right", isEarlier);
+                return new JournalScan(entries, at, checksum, "an entry has a wrong checksum", isEarlier);
             }
             taker.accept(entry);
             entries++;

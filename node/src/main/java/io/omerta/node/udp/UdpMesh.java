@@ -123,7 +123,7 @@ public final class UdpMesh implements Link {
             throw new IOException(
                     "cannot listen on UDP " + AddressText.of(settings.bind()) + ": "
                             + bound.cause().getMessage()
-                            + "; another program uses the port, or the address is not this machine's",
+                            + "; another program uses the port, or the address is not this computer's",
                     bound.cause());
         }
         UdpMesh mesh = new UdpMesh(loop, bound.channel(), identity, network, settings, listener);

@@ -77,10 +77,10 @@ public final class WalletText {
     /** Why nothing begins to count, depending on whether enough of those whom the node trusts are connected. */
     public static String asleep(boolean areThere) {
         return areThere
-                ? "what others pay does not begin to count here yet: that takes a minute or two after those whom this"
-                        + " node trusts have connected, and a clock within a minute of theirs"
-                : "this node hears too few of those it trusts, so what others pay does not begin to count here yet: it"
-                        + " takes three, or all its anchors; if some stay away, \"omerta node trust\" puts others in their place";
+                ? "incoming payments are not confirmed here yet: that starts a minute or two after trusted"
+                        + " peers connect, if the clocks differ by less than a minute"
+                : "too few trusted peers are connected, so incoming payments are not confirmed here yet: it"
+                        + " takes three, or all anchors; replace absent ones with \"omerta node trust\"";
     }
 
     /** When an unclosed lock of this node releases what nobody has claimed; empty for any other payment. */

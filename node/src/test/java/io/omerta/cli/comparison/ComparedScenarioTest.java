@@ -122,7 +122,7 @@ class ComparedScenarioTest {
         Path file = file(TOO_FEW.substring(0, TOO_FEW.indexOf("workload:")) + "workload: {type: ping}\n");
         String message = assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file))
                 .getMessage();
-        assertEquals(file + ": live nodes have sessions, but this scenario has none", message);
+        assertEquals(file + ": only a sessions workload can be compared with live nodes", message);
     }
 
     @Test

@@ -63,6 +63,6 @@ class SimulatedWayTest {
         Subject.Mesh mesh = mesh("{type: crash, at: 1 s, duration: 1 s, nodes: all}");
         String message = assertThrows(InvalidInputException.class, () -> new SimulatedWay(mesh, 1))
                 .getMessage();
-        assertTrue(message.startsWith("a fault of type crash happens to a node itself"), message);
+        assertTrue(message.startsWith("a fault of type crash affects a node itself"), message);
     }
 }

@@ -296,7 +296,7 @@ class MachineBadInputTest {
 
     @Test
     void aPlaceThatIsNoneAndUserDataThatIsTooLong() throws IOException {
-        assertRefused("machine request --image junk --allow 1.2.3", "\"1.2.3\" is no place: .*");
+        assertRefused("machine request --image junk --allow 1.2.3", "\"1.2.3\" is not a destination: .*");
         assertRefused(
                 "machine request --image junk --user-data " + zeros(65_537),
                 "--user-data: .* has more than 64 KiB; .*");

@@ -45,7 +45,7 @@ class OmtLintCommandTest {
         assertTrue(transcript.out().startsWith(file + ":4:25: error OMT-S01: `;` is not used"), transcript.out());
         assertTrue(transcript.out().contains("4 |     PATIENCE = 5 seconds;\n    |                         ^\n"));
         assertTrue(
-                transcript.out().endsWith("1 file: 2 errors\n2 of them can be mended with --fix\n"), transcript.out());
+                transcript.out().endsWith("1 file: 2 errors\n2 of them can be fixed with --fix\n"), transcript.out());
         assertEquals("", transcript.err());
     }
 

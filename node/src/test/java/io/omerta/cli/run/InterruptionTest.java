@@ -88,7 +88,7 @@ class InterruptionTest {
     void ofADevnetNothingIsLeft() throws Exception {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
         program("-Djava.io.tmpdir=" + temporary, "devnet", "--seconds", "600");
-        await(() -> text("stdout").contains("the machine runs"));
+        await(() -> text("stdout").contains("the VM runs"));
         List<ProcessHandle> machines = process.descendants().toList();
         assertEquals(1, machines.size());
         interrupt();

@@ -125,7 +125,7 @@ class KeyFileTest {
     void aFileCannotDemandAnyAmountOfMemory() throws IOException {
         KeyFile.create(file, Kind.IDENTITY, SECRET, PASSPHRASE, CHEAP);
         Files.writeString(file, Files.readString(file).replace("\"memory_kib\" : 64", "\"memory_kib\" : 2000000000"));
-        assertTrue(refusal(Kind.IDENTITY, PASSPHRASE).contains("how it is sealed"));
+        assertTrue(refusal(Kind.IDENTITY, PASSPHRASE).contains("how it is encrypted"));
     }
 
     @Test

@@ -78,7 +78,7 @@ class ContainerArchiveTest {
 
     @ParameterizedTest
     @CsvSource({
-        "oci, '', arm64, machines are amd64",
+        "oci, '', arm64, VMs are amd64",
         "export, '', amd64, it lacks the file index.json",
         "short, '', amd64, it is cut short",
         "damaged, '', amd64, wrong digest",

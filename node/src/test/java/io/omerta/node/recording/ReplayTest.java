@@ -116,8 +116,7 @@ class ReplayTest {
     void anotherMachineIsFoundOutAtTheFirstInputThatItTakesOtherwise() {
         Replay.Result result = Replay.run(file(), ports -> adder(ports, 2));
         assertEquals(1, result.steps());
-        assertEquals(
-                "input 2, message of 1 bytes from 3: does something else than what was recorded", result.difference());
+        assertEquals("input 2, message of 1 bytes from 3: its effects differ from the recording", result.difference());
     }
 
     @Test

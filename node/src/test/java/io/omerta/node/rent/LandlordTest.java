@@ -254,7 +254,7 @@ class LandlordTest {
         }
         assertEquals("failed", state(CONSUMER));
         assertEquals(
-                "a part of the image is damaged: its hash is another",
+                "a part of the image is damaged: its hash does not match",
                 landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000));
         Files.write(theirs.file(image.parts().get(0)), kernel);
         assertEquals(

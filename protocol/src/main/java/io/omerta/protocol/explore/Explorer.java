@@ -172,7 +172,7 @@ public final class Explorer {
             coverage.notice(
                     "only the shortest, middle and longest delay of each randomised timeout was tried; --timers ANY covers every order of timers");
         }
-        adversary.cut().forEach(message -> coverage.notice("liars try only some bodies of " + message));
+        adversary.cut().forEach(message -> coverage.notice("Byzantine members try only some bodies of " + message));
     }
 
     private @Nullable Counterexample counterexample(Faults faults, Runs.Run run) {

@@ -144,7 +144,7 @@ final class HostAnswers {
     private List<Value> typed(String name, boolean optional) {
         Type type = types.get(name);
         if (type == null) {
-            throw new UnanswerableException("no host of an exploration answers " + name);
+            throw new UnanswerableException("the model checker does not implement " + name);
         }
         List<Value> values = new ArrayList<>(domains.of(name, type));
         if (type instanceof Type.RecordOf record) {

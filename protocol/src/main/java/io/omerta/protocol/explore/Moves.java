@@ -57,7 +57,7 @@ final class Moves {
     void add(int kind, int index, int number) {
         add(kind
                 | (long) within(index, INDEX_MAX, "calls, or messages in flight") << INDEX_SHIFT
-                | (long) within(number, NUMBER_MAX, "different steps of machines") << NUMBER_SHIFT);
+                | (long) within(number, NUMBER_MAX, "different steps of state machines") << NUMBER_SHIFT);
     }
 
     private void add(long move) {

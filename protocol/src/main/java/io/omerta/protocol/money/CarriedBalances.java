@@ -28,7 +28,7 @@ public record CarriedBalances(long fromSeconds, SortedMap<PeerId, Long> changesM
                 changesMicros.values().stream().map(BigInteger::valueOf).reduce(BigInteger.ZERO, BigInteger::add);
         if (sum.signum() > 0) {
             throw new IllegalArgumentException(
-                    "the balances of version 1 have " + sum + " micro-credits more than were granted");
+                    "the balances of protocol v1 have " + sum + " micro-credits more than were granted");
         }
     }
 
@@ -36,7 +36,7 @@ public record CarriedBalances(long fromSeconds, SortedMap<PeerId, Long> changesM
     public void requireCoveredBy(MoneyTerms terms) {
         changesMicros.forEach((account, micros) -> {
             if (micros < -terms.grant(account)) {
-                throw new IllegalArgumentException("the balance of version 1 of " + account.toHex() + " is below 0");
+                throw new IllegalArgumentException("the balance of protocol v1 of " + account.toHex() + " is below 0");
             }
         });
     }

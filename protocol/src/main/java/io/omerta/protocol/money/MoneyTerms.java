@@ -60,7 +60,7 @@ public record MoneyTerms(
             sum += grant.getValue();
         }
         if (stampMicros < 0 || stampMicros > STAMP_MAX || feeMicros < 0 || feeMicros > STAMP_MAX) {
-            throw new IllegalArgumentException("stamp and fee are 0 to " + STAMP_MAX + " micro-credits, but are "
+            throw new IllegalArgumentException("deposit and fee are 0 to " + STAMP_MAX + " micro-credits, but are "
                     + stampMicros + " and " + feeMicros);
         }
         if (sessionMaxSeconds < 1 || sessionMaxSeconds > 366L * DAY) {

@@ -37,7 +37,7 @@ public final class Recollection implements Machine {
     /** How far it has come. */
     public enum State {
         /** There is nobody to ask. */
-        ALONE("no neighbour is connected who could tell how far this node's chain goes", false),
+        ALONE("no neighbour is connected that could report the height of this node's chain", false),
         ASKING("neighbours are being asked how far this node's chain goes", false),
         /** They know the head of a longer chain, but not its blocks. */
         BLOCKS_MISSING("a neighbour has seen later blocks of this node, but nobody who is connected has them", false),

@@ -98,7 +98,7 @@ final class AbsentFields {
             log.add(
                     Code.W04,
                     field.span(),
-                    "`" + fieldOf(field).name() + "` may be `null`, which is a fault here; test `" + text
+                    "`" + fieldOf(field).name() + "` may be `null`, which is a runtime error here; test `" + text
                             + " != null` before it is used");
         }
     }

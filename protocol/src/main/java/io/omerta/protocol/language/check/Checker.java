@@ -72,7 +72,7 @@ public final class Checker {
         first.add(Diagnostic.of(
                 Code.S11,
                 next.span(),
-                "more than " + Limits.MAX_DIAGNOSTICS + " faults; the rest is not told, correct the first ones"));
+                "more than " + Limits.MAX_DIAGNOSTICS + " errors; the rest are not shown, so correct these first"));
         return first;
     }
 }

@@ -52,7 +52,7 @@ public final class CodeHelp {
             case W01 -> "An actor without a terminal state never ends its session, which then holds memory for ever.";
             case W02 -> "No transition leads here from the initial state. Add one, or remove the state.";
             case W03 -> "Look at what the operator does with these types; see the table of arithmetic in semantics.md.";
-            case W04 -> "An optional field may be null, and using null is a fault. Compare it with null first.";
+            case W04 -> "An optional field may be null, and using null is a runtime error. Compare it with null first.";
             case W05 -> "If no guard ever holds, the actor stays here. Add a timeout, or an else.";
             case W06 -> "A peer may never answer. Add a timeout, or mark the state `idle` if it may wait for ever.";
             case W07 -> "Send or handle the message, or remove it.";

@@ -17,7 +17,7 @@ final class DiagnosticLog {
             diagnostics.add(Diagnostic.of(
                     Code.S11,
                     diagnostic.span(),
-                    "more than " + Limits.MAX_DIAGNOSTICS + " faults; the rest is not told, correct the first ones"));
+                    "more than " + Limits.MAX_DIAGNOSTICS + " errors; the rest are not shown, so correct these first"));
         }
     }
 

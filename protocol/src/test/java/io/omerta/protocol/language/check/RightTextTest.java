@@ -113,6 +113,6 @@ class RightTextTest {
                                 + "count = LENGTH(\u00abterms.note\u00bb) )")
                 .assertTold(
                         Code.W04,
-                        "`note` may be `null`, which is a fault here; test `terms.note != null` before it is used");
+                        "`note` may be `null`, which is a runtime error here; test `terms.note != null` before it is used");
     }
 }

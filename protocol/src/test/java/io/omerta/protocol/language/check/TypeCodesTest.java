@@ -133,10 +133,10 @@ class TypeCodesTest {
             quoteCharacter = '$',
             textBlock =
                     """
-                    HANDLER | count = LENGTH(«message.reason»)                                                      | `reason` may be `null`, which is a fault here; test `message.reason != null` before it is used
-                    HANDLER | ok = terms.note == "" or LENGTH(«terms.note») > 1                                     | `note` may be `null`, which is a fault here; test `terms.note != null` before it is used
-                    MEMBER  | OPEN -> END on REPLY when message.reason == null ( count = LENGTH(«message.reason») ) | `reason` may be `null`, which is a fault here; test `message.reason != null` before it is used
-                    ACTION  | SEND(seller, CLOSE { reason «terms.note» })                                           | `note` may be `null`, which is a fault here; test `terms.note != null` before it is used
+                    HANDLER | count = LENGTH(«message.reason»)                                                      | `reason` may be `null`, which is a runtime error here; test `message.reason != null` before it is used
+                    HANDLER | ok = terms.note == "" or LENGTH(«terms.note») > 1                                     | `note` may be `null`, which is a runtime error here; test `terms.note != null` before it is used
+                    MEMBER  | OPEN -> END on REPLY when message.reason == null ( count = LENGTH(«message.reason») ) | `reason` may be `null`, which is a runtime error here; test `message.reason != null` before it is used
+                    ACTION  | SEND(seller, CLOSE { reason «terms.note» })                                           | `note` may be `null`, which is a runtime error here; test `terms.note != null` before it is used
                     """)
     void w04DoubtsUsesOfOptionalFieldsWithoutTest(Example.Place place, String example, String message) {
         Example.of(place, example).assertTold(Code.W04, message);
