@@ -73,7 +73,7 @@ final class CabalHoles {
         return List.of(
                 new Hole(
                         "H3",
-                        "anybody ends a session in the consumer's name",
+                        "anybody can cancel a consumer's session",
                         "invariant CancelledByConsumer",
                         published("CancelledByConsumer", "Consumer[1]", "Provider", "Witness")
                                 .instances("Consumer", 2)
@@ -101,7 +101,7 @@ final class CabalHoles {
                                 .byzantine("Witness", 1, 1)),
                 new Hole(
                         "H14",
-                        "the provider says what the consumer wanted",
+                        "the provider can fake the consumer's cancellation",
                         "invariant ReasonIsProven",
                         shipped(variant()
                                         .with(
@@ -112,25 +112,25 @@ final class CabalHoles {
                         shipped(variant().plus(REASON_IS_PROVEN)).call("Provider.cancel_session(COMPLETED_NORMAL)")),
                 new Hole(
                         "H14",
-                        "the attested duration is what the provider sends: nothing",
+                        "witnesses attest the provider's empty duration",
                         "invariant DurationIsObserved",
                         published("DurationIsObserved").call("Provider.cancel_session(COMPLETED_NORMAL)"),
                         shipped(variant()).call("Provider.cancel_session(COMPLETED_NORMAL)")),
                 new Hole(
                         "H15",
-                        "a text is evidence of misuse",
+                        "any string counts as evidence of misuse",
                         "invariant MisuseIsSeen",
                         published("MisuseIsSeen").byzantine("Provider", 1, 1),
                         shipped(variant().plus(MISUSE_IS_SEEN)).call("Provider.accuse(\"trust me\", known)")),
                 new Hole(
                         "H16",
-                        "the cabal aborts and tells nobody",
+                        "the cabal aborts silently",
                         "invariant RunsWhileWatched",
                         published("RunsWhileWatched").answer("check_vm_connectivity", "false"),
                         shipped(variant()).answer("is_connected", "false")),
                 new Hole(
                         "H19",
-                        "anybody redirects a consumer to another machine",
+                        "anybody can redirect a consumer to another VM",
                         "invariant ConnectedToProvider",
                         published("ConnectedToProvider", "Consumer", "Provider[1]", "Witness")
                                 .instances("Provider", 2)
@@ -140,7 +140,7 @@ final class CabalHoles {
                                 .byzantine("Provider", 1, 1)),
                 new Hole(
                         "D2",
-                        "a machine that nobody could reach passes its verification",
+                        "an unreachable VM passes verification",
                         "invariant RunningMeansReachable",
                         published("RunningMeansReachable").answer("check_vm_connectivity", "false"),
                         shipped(variant().plus(RUNNING_MEANS_REACHABLE)).answer("is_connected", "false")),
@@ -152,7 +152,7 @@ final class CabalHoles {
                         shipped(variant()).call("Provider.cancel_session(COMPLETED_NORMAL)")),
                 new Hole(
                         "D6",
-                        "a witness waits for ever for shares of an attestation",
+                        "missing attestation shares block a witness",
                         RESTS,
                         published("ConnectedToProvider").set("ATTESTATION_THRESHOLD", 3),
                         shipped(variant())));

@@ -101,7 +101,7 @@ final class EscrowHoles {
                                 .duplicates(1)),
                 new Hole(
                         "H5",
-                        "without votes the timeout makes an accepted result",
+                        "a timeout accepts a lock without votes",
                         "invariant AcceptedByVotes",
                         published(2, "AcceptedByVotes").set("WITNESS_THRESHOLD", 2),
                         shipped(variant(), 2)),
@@ -135,7 +135,7 @@ final class EscrowHoles {
                                 1)),
                 new Hole(
                         "H10",
-                        "the head that decides the selection may be new",
+                        "a fresh chain head can steer witness selection",
                         "invariant OldHead",
                         shipped(
                                         variant()
@@ -149,7 +149,7 @@ final class EscrowHoles {
                         shipped(variant().plus(OLD_HEAD), 1).answer("recorded_checkpoint", "null")),
                 new Hole(
                         "H11",
-                        "quorums of half the cabal decide two opposite ways",
+                        "disjoint quorums reach opposite decisions",
                         "invariant OneResult",
                         shipped(variant().plus(ONE_RESULT), 2)
                                 .property("OneResult")
@@ -172,7 +172,7 @@ final class EscrowHoles {
                         shipped(variant().plus(NOT_OVER_RESERVED), 1).answer("reserved_elsewhere", "0|100")),
                 new Hole(
                         "H13",
-                        "an intent that is played again begins the session again",
+                        "a replayed intent restarts the session",
                         "invariant OneCommitment",
                         published(1, "OneCommitment").duplicates(1),
                         shipped(
@@ -184,7 +184,7 @@ final class EscrowHoles {
                                 .duplicates(1)),
                 new Hole(
                         "H13",
-                        "an old intent is as good as a new one",
+                        "an expired intent is accepted",
                         "invariant Fresh",
                         shipped(
                                         variant()
@@ -196,7 +196,7 @@ final class EscrowHoles {
                         shipped(variant().plus(FRESH), 1).set("LOCK_EXPIRY", 0)),
                 new Hole(
                         "H16",
-                        "a lock of which nothing comes is never released",
+                        "an unused lock is never released",
                         DEADLOCK,
                         shipped(
                                 variant()
@@ -206,7 +206,7 @@ final class EscrowHoles {
                         shipped(variant(), 1)),
                 new Hole(
                         "H20",
-                        "a signature that nobody verifies acknowledges a lock",
+                        "an unverified signature acknowledges a lock",
                         "invariant LockedByAll",
                         shipped(
                                         variant()
@@ -217,7 +217,7 @@ final class EscrowHoles {
                         shipped(variant(), 1).byzantine("Provider", 1, 1)),
                 new Hole(
                         "D3",
-                        "who adds to a lock signs the lock once more",
+                        "a top-up signs the original lock again",
                         "invariant TopUpIsSigned",
                         published(2, "TopUpIsSigned")
                                 .set("WITNESS_THRESHOLD", 1)
@@ -227,7 +227,7 @@ final class EscrowHoles {
                                 .call("Consumer.initiate_topup(0)")),
                 new Hole(
                         "D5",
-                        "a consumer of whom nothing is known makes the witness fail",
+                        "an unknown consumer causes an error in the witness",
                         FAULT,
                         published(1, "AmountsArePositive").answer("READ.balance", "null"),
                         shipped(variant(), 1).answer("READ.balance", "null|100")),
@@ -251,13 +251,13 @@ final class EscrowHoles {
                                 1)),
                 new Hole(
                         "D6",
-                        "a consumer waits for ever on a chain that does not verify",
+                        "an invalid chain deadlocks the consumer",
                         DEADLOCK,
                         published(1, "AmountsArePositive").answer("VERIFY_CHAIN_SEGMENT", "false"),
                         shipped(variant(), 1).answer("VERIFY_CHAIN_SEGMENT", "false")),
                 new Hole(
                         "D6",
-                        "a consumer waits for ever on a selection that does not verify",
+                        "an invalid selection deadlocks the consumer",
                         DEADLOCK,
                         published(2, "AmountsArePositive")
                                 .byzantine("Provider", 1, 1)
@@ -268,7 +268,7 @@ final class EscrowHoles {
                                 .answer("CHAIN_STATE_AT", "{owner Provider, known_peers [Witness[1]]}")),
                 new Hole(
                         "D7",
-                        "three witnesses come to a result only by timeouts, with two signatures",
+                        "three witnesses decide only by timeout, with two signatures",
                         "invariant AcceptedByVotes",
                         published(3, "AcceptedByVotes").lateTimers(),
                         shipped(variant(), 3).lateTimers()),
