@@ -147,6 +147,9 @@ final class SwarmRunCommand implements Callable<Integer> {
                 && !each.contains("OMERTA_TASK")) {
             terminal.err().println("warning: --each has no {i}, so it adds the same to the command of every task");
         }
+        if (line.matches("(?s).*(?<!\\$)\\{i}.*")) {
+            terminal.err().println("warning: {i} is replaced only in --each; in the command, write $OMERTA_TASK");
+        }
         SwarmResults results = new SwarmResults(terminal, desk, out);
         Path inputs = tasks.hasInputs() ? pack() : null;
         if (inputs != null) {

@@ -90,6 +90,13 @@ final class TaskFiles {
         return Files.createDirectories(folder.logs()).resolve(attempt.name() + "." + stream);
     }
 
+    boolean hasNewLogs(Attempt attempt, InputStream answer) throws IOException {
+        return TaskScript.hasNewLogs(
+                answer,
+                log(attempt, "out").toFile().length(),
+                log(attempt, "err").toFile().length());
+    }
+
     /** Appends what a running attempt has written since the last call. */
     void fetchLogs(Fleet.Machine machine, Attempt attempt) throws IOException {
         for (String stream : STREAMS) {

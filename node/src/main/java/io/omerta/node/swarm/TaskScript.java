@@ -28,7 +28,7 @@ final class TaskScript {
     private static final String KILLED = "killed";
     private static final Pattern TIMES = Pattern.compile("([0-9]+\\.[0-9]+) ([0-9]+\\.[0-9]+)\n");
 
-    /** The whole answer about an attempt that has not ended yet. */
+    /** Starts the answer about an attempt that has not ended. The sizes of its logs follow. */
     private static final String RUNNING = "...\n";
 
     private final FolderScript folders;
@@ -84,13 +84,14 @@ final class TaskScript {
                         return
                     fi
                     echo $$ >"FOLDER/$1/shell"
-                    mkfifo "FOLDER/$1/to-out" "FOLDER/$1/to-err"
+                    mkfifo "FOLDER/$1/busy" "FOLDER/$1/to-out" "FOLDER/$1/to-err"
                     cat <"FOLDER/$1/to-out" >"FOLDER/$1/out" &
                     omerta_out=$!
                     cat <"FOLDER/$1/to-err" >"FOLDER/$1/err" &
                     omerta_err=$!
+                    command exec 9<>"FOLDER/$1/busy"
                     read omerta_began omerta_idle </proc/uptime
-                    (cd "${OMERTA_WORKDIR:-$HOME}"; exec setsid sh -c "$omerta_start" sh "$1" "$2") </dev/null >"FOLDER/$1/to-out" 2>"FOLDER/$1/to-err"
+                    (cd "${OMERTA_WORKDIR:-$HOME}"; exec setsid sh -c "$omerta_start" sh "$1" "$2") </dev/null >"FOLDER/$1/to-out" 2>"FOLDER/$1/to-err" 9>&-
                     omerta_code=$?
                     read omerta_ended omerta_idle </proc/uptime
                     [ -p "FOLDER/$1/to-err" ] && written $omerta_out && written $omerta_err || omerta_code=lost
@@ -98,6 +99,7 @@ final class TaskScript {
                     echo $omerta_code >"FOLDER/$1/code.new"
                     echo "$omerta_began $omerta_ended" >"FOLDER/$1/times"
                     mv "FOLDER/$1/code.new" "FOLDER/$1/code"
+                    exec 9>&-
                 }
                 """
                         .replace("EARLIER", earlierFolder)
@@ -138,7 +140,9 @@ final class TaskScript {
     /**
      * The same, but it answers that the attempt {@link #isRunning} after a while.
      *
-     * @param looks how often it looks for the end, five times a second
+     * <p>It blocks on the pipe "busy", which the attempt holds open, because polling takes much of a slow VM's time.
+     *
+     * @param looks how long it waits, in fifths of a second
      * @param wasRunning whether an earlier call has answered so
      */
     String result(Attempt attempt, int looks, boolean wasRunning) {
@@ -153,7 +157,11 @@ final class TaskScript {
                 if read omerta_shell 2>/dev/null <OWN/shell && ! kill -0 "$omerta_shell" 2>/dev/null; then
                 [ -f OWN/code ] || { echo MARK KILLED; exit; }
                 fi
-                [ $((omerta_left -= 1)) -gt 0 ] || { echo ...; exit; }
+                [ $((omerta_left -= 1)) -gt 0 ] || { echo ...; stat -c %s OWN/out OWN/err; exit; }
+                if [ -p OWN/busy ] && command -v timeout >/dev/null; then
+                  (exec 3<>OWN/busy <OWN/busy 3>&- >/dev/null 2>&1; exec timeout $((omerta_left / 5 + 1)) cat) || omerta_left=0
+                  [ ! -f OWN/code ] && [ $omerta_left != 0 ] || continue
+                fi
                 elif [ -n "${omerta_begun:-}" ]; then
                 echo MARK REMOVED; exit
                 elif ! queued; then
@@ -182,6 +190,12 @@ final class TaskScript {
         String start = new String(output.readNBytes(RUNNING.length()), StandardCharsets.UTF_8);
         output.reset();
         return start.equals(RUNNING);
+    }
+
+    /** Whether the answer about a running attempt shows other log sizes than these. */
+    static boolean hasNewLogs(InputStream output, long outBytes, long errBytes) throws IOException {
+        return !new String(output.readNBytes(HEADER_BYTES_MAX), StandardCharsets.UTF_8)
+                .equals(RUNNING + outBytes + "\n" + errBytes + "\n");
     }
 
     /** Writes a piece of an attempt's "out" or "err". */

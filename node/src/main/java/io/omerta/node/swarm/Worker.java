@@ -10,6 +10,8 @@ final class Worker {
 
     /** Logs are fetched about every three seconds. */
     private static final int LOOKS = 15;
+    /** A silent task is asked less often, down to every 15 seconds. */
+    private static final int SILENT_LOOKS = 75;
 
     /** So long before a VM ends, the files of its unfinished task are saved. */
     private static final long LAST_CALL_MILLIS = 30_000;
@@ -35,6 +37,8 @@ final class Worker {
         final long beganNanos = System.nanoTime();
         long checkpointNanos = beganNanos;
         boolean wasRunning;
+        boolean hasNewLogs;
+        int looks = LOOKS;
         boolean isSaved;
         boolean hasEnded;
         int checkpointFailures;
@@ -129,10 +133,12 @@ final class Worker {
     private void poll(Attempt attempt, Progress progress) throws IOException {
         files.stage(machine, attempt);
         TaskScript script = shared.script();
-        int looks = (int) Math.min(LOOKS, 5.0 * shared.plan().checkpointSeconds());
+        int looks = (int) Math.min(progress.looks, 5.0 * shared.plan().checkpointSeconds());
         int unused = machine.run(script.result(attempt, looks, progress.wasRunning) + script.times(attempt), answer -> {
             BufferedInputStream output = new BufferedInputStream(answer);
-            if (!TaskScript.isRunning(output)) {
+            if (TaskScript.isRunning(output)) {
+                progress.hasNewLogs = files.hasNewLogs(attempt, output);
+            } else {
                 progress.exitCode = TaskScript.keep(output, attempt.task(), job.results());
                 progress.seconds = TaskScript.seconds(output).orElse((System.nanoTime() - progress.beganNanos) / 1e9);
                 progress.hasEnded = true;
@@ -142,7 +148,10 @@ final class Worker {
             return;
         }
         progress.wasRunning = true;
-        files.fetchLogs(machine, attempt);
+        progress.looks = progress.hasNewLogs || isNearItsEnd() ? LOOKS : Math.min(progress.looks + LOOKS, SILENT_LOOKS);
+        if (progress.hasNewLogs) {
+            files.fetchLogs(machine, attempt);
+        }
         save(attempt, progress);
     }
 

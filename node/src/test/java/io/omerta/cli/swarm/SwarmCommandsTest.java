@@ -138,4 +138,11 @@ class SwarmCommandsTest {
         assertTrue(said.err().contains(message), said.err());
         assertEquals(List.of(), requests);
     }
+
+    @ParameterizedTest
+    @CsvSource({"part-{i}, true", "part-${i}, false"})
+    void aPlaceholderInTheCommandGetsAWarning(String word, boolean warns) {
+        run("swarm run --count 2 --out ~/got -- cat " + word);
+        assertEquals(warns, said.err().contains("{i} is replaced only in --each"), said.err());
+    }
 }

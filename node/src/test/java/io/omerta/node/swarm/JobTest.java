@@ -117,7 +117,7 @@ class JobTest {
         Job.View view = await(now -> now.state() == Job.State.DONE);
 
         assertEquals(List.of(1, 1, 1), view.ends().stream().map(TaskEnd::begun).toList());
-        assertTrue(view.lines().contains("the machine m0 is lost: its provider is dead"), "" + view.lines());
+        assertTrue(view.lines().contains("the VM m0 is lost: its provider is dead"), "" + view.lines());
     }
 
     @Test
@@ -262,7 +262,7 @@ class JobTest {
                 .filter(line -> line.startsWith("keep this node running"))
                 .toList();
         assertEquals(1, warnings.size(), "" + view.lines());
-        assertTrue(warnings.get(0).contains(why) && warnings.get(0).contains("machine m1"), warnings.get(0));
+        assertTrue(warnings.get(0).contains(why) && warnings.get(0).contains("VM m1"), warnings.get(0));
         assertFalse(view.isAlone());
         fleet.leaves.clear();
         assertTrue(awaitLine("m1 now goes on without this node").isAlone());
