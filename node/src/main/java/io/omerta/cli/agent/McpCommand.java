@@ -80,6 +80,7 @@ public final class McpCommand implements Callable<Integer> {
                     machines, node.folder().root().resolve("agents").resolve("spent.json"), limit, allow);
             List<AgentTool> tools = new ArrayList<>(rentals.tools(node.folder().machineSocket(), out));
             tools.addAll(new ScenarioTools(new ChildProgram(confinement), out).tools());
+            tools.addAll(new ChallengeTools(new ChildProgram(confinement), out).tools());
             AgentServer server = new AgentServer(
                     BuildInfo.ofProcess().version(), INSTRUCTIONS, tools, System.in, terminal.out().stream());
             EndHook end = EndHook.add(() -> {
