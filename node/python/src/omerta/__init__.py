@@ -1,0 +1,22 @@
+"""Rent VMs through the Omerta node on this computer. `omerta.dask` has the Dask cluster manager."""
+
+from omerta._connection import NodeUnavailableError, OmertaError
+from omerta._node import Node, Offer, Rental
+from omerta._options import Credits, VMOptions
+from omerta._pool import Pool, PoolStatus
+from omerta._vm import VM, CommandError, Result
+
+__all__ = [
+    "VM",
+    "CommandError",
+    "Credits",
+    "Node",
+    "NodeUnavailableError",
+    "Offer",
+    "OmertaError",
+    "Pool",
+    "PoolStatus",
+    "Rental",
+    "Result",
+    "VMOptions",
+]

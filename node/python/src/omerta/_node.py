@@ -1,0 +1,113 @@
+"""The entry point of the client."""
+
+import os
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from pathlib import Path
+from typing import Unpack
+
+from omerta import _options
+from omerta._connection import API_VERSION, Connection, NodeUnavailableError, OmertaError, ask
+from omerta._options import Credits, VMOptions
+from omerta._pool import Pool
+from omerta._vm import VM
+
+
+@dataclass(frozen=True)
+class Offer:
+    """What a provider rents out: `available` VMs of up to this size."""
+
+    provider: str
+    available: int
+    cpus: int
+    memory_mib: int
+    credits_per_hour: Decimal
+
+
+@dataclass(frozen=True)
+class Rental:
+    """A current or recent rental. `state` is locking, locked, running, settling or over."""
+
+    id: str
+    provider: str
+    state: str
+    credits_paid: Decimal
+    problem: str
+
+
+class Node:
+    """The running node whose folder is `data`, by default OMERTA_DATA or ~/.omerta."""
+
+    def __init__(self, data: str | os.PathLike[str] | None = None) -> None:
+        folder = Path(data or os.environ.get("OMERTA_DATA") or "~/.omerta")
+        self._socket = folder.expanduser().absolute() / "admin" / "machines"
+        try:
+            ask(self._socket, "version")
+        except NodeUnavailableError:
+            raise
+        except OmertaError as error:
+            raise OmertaError(
+                f"this client needs local API {API_VERSION}; upgrade and restart the node ({error})"
+            ) from error
+
+    def offers(self) -> list[Offer]:
+        """Ask the reachable providers for their offers, cheapest first."""
+        return [
+            Offer(
+                each["provider"],
+                each["free"],
+                each["cpus"],
+                each["memory_bytes"] >> 20,
+                Decimal(each["credits_per_hour"]),
+            )
+            for each in ask(self._socket, "offers")["offers"]
+        ]
+
+    def images(self) -> list[str]:
+        """Return the names of the stored images."""
+        return [each["name"] for each in ask(self._socket, "images")["images"]]
+
+    def rentals(self) -> list[Rental]:
+        """Return the node's rentals, including those that ended in the last day."""
+        return [
+            Rental(each["id"], each["provider"], each["state"], Decimal(each["credits_paid"]), each["problem"])
+            for each in ask(self._socket, "list")["machines"]
+        ]
+
+    def rent(self, *, network: str = "", **options: Unpack[VMOptions]) -> VM:
+        """Rent a VM and wait for it to boot. The node releases it when the object or this program is gone."""
+        holder = Connection(self._socket, "request", lent=True, network=network, **_options.machine(options))
+        try:
+            return VM(self._socket, holder.result(), holder)
+        except BaseException:
+            holder.close()
+            raise
+
+    def vm(self, id: str) -> VM:
+        """Find a running VM by the start of its id."""
+        return VM(self._socket, ask(self._socket, "find", id=id))
+
+    def pool(
+        self,
+        command: str | Sequence[str],
+        *,
+        budget: Credits,
+        setup: str = "",
+        env: Mapping[str, str] | None = None,
+        **options: Unpack[VMOptions],
+    ) -> Pool:
+        """Start an empty pool. The node renews and replaces its VMs until `budget` credits are spent."""
+        holder = Connection(
+            self._socket,
+            "pool",
+            line=_options.shell_line(command),
+            micros_max=_options.micros("budget", budget),
+            plan={"setup": setup, "env": dict(env or {})},
+            machine=_options.machine(options),
+        )
+        try:
+            return Pool(self._socket, holder)
+        except BaseException:
+            holder.close()
+            raise

@@ -1,0 +1,51 @@
+import pytest
+
+from omerta import Node, NodeUnavailableError, OmertaError
+
+
+def test_a_stopped_node_says_how_to_start_it(tmp_path):
+    with pytest.raises(NodeUnavailableError, match="omerta node start"):
+        Node(tmp_path)
+
+
+def test_an_old_node_asks_for_an_upgrade_without_control_characters(fake):
+    fake.answers["version"] = lambda request: [{"error": "no\x1b command"}]
+    with pytest.raises(OmertaError, match=r"upgrade.*no command"):
+        Node(fake.folder)
+
+
+def test_the_folder_may_be_longer_than_a_socket_address(fake, tmp_path, monkeypatch):
+    link = tmp_path / ("é" * 100)
+    link.symlink_to(fake.folder)
+    monkeypatch.setenv("OMERTA_DATA", str(link))
+    Node()
+    assert fake.requests["version"]["api"] == 1
+
+
+def test_options_arrive_in_exact_units_and_a_cut_answer_is_an_error(fake):
+    fake.answers["request"] = lambda request: [{"say": "booting"}, {"unknown_event": 1}]
+    with pytest.raises(NodeUnavailableError, match="closed the connection"):
+        Node(fake.folder).rent(price_max=2.01, minutes=1.5, allow="none")
+    expected = {"micros_per_hour_max": 2_010_000, "seconds": 90, "allow": ["none"], "lent": True}
+    assert expected.items() <= fake.requests["request"].items()
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("memory", 1),
+        ("memory_mib", "2GiB"),
+        ("cpus", 1.5),
+        ("cpus", 2**32 + 1),
+        ("minutes", 0),
+        ("minutes", "1h"),
+        ("price_max", -1),
+        ("price_max", "1,5"),
+        ("price_max", float("nan")),
+        ("price_max", float("inf")),
+    ],
+)
+def test_a_bad_option_is_named_before_the_node_is_asked(fake, name, value):
+    with pytest.raises((TypeError, ValueError), match=name):
+        Node(fake.folder).rent(**{name: value})
+    assert "request" not in fake.requests

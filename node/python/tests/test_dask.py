@@ -1,0 +1,92 @@
+"""Real Dask workers in this process, with a fake node. dask_on_guests.py has real VMs."""
+
+import time
+from concurrent.futures import CancelledError
+
+import pytest
+from conftest import until
+from distributed import Client, Worker
+
+from omerta import Node, OmertaError
+from omerta.dask import OmertaCluster
+
+
+@pytest.fixture
+def cluster(fake):
+    fake.workers = {"0": "vm0", "1": "vm1"}
+    fake.ended = ""
+
+    def pool(request):
+        while not fake.ended:
+            yield {"pool": {"id": "p", "credits": "0.5", "waiting_for": "", "workers": dict(fake.workers)}}
+            time.sleep(0.1)
+        yield {"error": fake.ended}
+
+    fake.answers.update(
+        pool=pool,
+        pool_scale=lambda request: [{"done": {}}],
+        find=lambda request: [{"done": {"id": request["id"], "provider": "ann"}}],
+        forward=lambda request: [{"done": {"port": request["machine_port"]}}],
+    )
+    with OmertaCluster(2, budget=3, node=Node(fake.folder), image="dask", providers=["ann"]) as cluster:
+        yield cluster
+
+
+@pytest.fixture
+def client(cluster):
+    async def start(name):
+        return await Worker(
+            cluster.scheduler_address, name=name, host="127.0.0.1", nthreads=1, dashboard_address="127.0.0.1:0"
+        )
+
+    workers = [cluster.sync(start, name) for name in "01"]
+    with Client(cluster) as client:
+        client.wait_for_workers(2)
+        yield client
+    for worker in workers:
+        cluster.sync(worker.close)
+
+
+def test_results_come_through_forwarded_ports_and_survive_scaling_down(fake, cluster, client):
+    assert fake.requests["pool"]["micros_max"] == 3_000_000
+    assert fake.requests["pool"]["machine"]["allow"] == [f"local:{cluster.scheduler.port}"]
+    data = [client.scatter(f"on {name}", workers=[name]) for name in "01"]
+    assert fake.requests["forward"]["id"] == "vm1"
+    cluster.scale(1)
+    (left,) = cluster.scheduler.workers.values()
+    assert fake.requests["pool_scale"]["keep"] == [f"vm{left.name}"]
+    assert client.gather(data) == ["on 0", "on 1"]
+
+
+def test_the_worker_of_a_lost_vm_is_removed(fake, cluster, client):
+    del fake.workers["0"]
+    until(lambda: cluster.observed == {"1"})
+
+
+def test_adapt_follows_the_load(fake, cluster, client):
+    cluster.adapt(maximum=1, interval="100ms")
+    until(lambda: fake.requests["pool_scale"]["size"] == 0)
+    future = client.submit(abs, -1)
+    until(lambda: fake.requests["pool_scale"]["size"] == 1)
+    future.cancel()
+
+
+def test_nothing_waits_forever_when_the_budget_is_spent(fake, cluster):
+    with Client(cluster) as client:
+        future = client.submit(abs, -1)
+        fake.ended = "the limit is reached"
+        with pytest.raises(OmertaError, match="limit is reached"):
+            cluster.wait_for_workers(1)
+        with pytest.raises(CancelledError):
+            future.result(timeout=60)
+
+
+def test_a_refused_pool_fails_the_start(fake):
+    fake.answers["pool"] = lambda request: [{"error": "no image"}]
+    with pytest.raises(OmertaError, match="no image"):
+        OmertaCluster(budget=1, node=Node(fake.folder), image="dask", providers=["ann"])
+
+
+def test_providers_must_be_named():
+    with pytest.raises(ValueError, match="can run code"):
+        OmertaCluster(budget=1, image="dask")

@@ -1,0 +1,95 @@
+"""Against the node in OMERTA_TEST_NODE, which ClientsIT starts with a free provider."""
+
+import io
+import os
+import random
+
+import pytest
+from conftest import until
+
+from omerta import CommandError, Node, OmertaError
+from omerta._connection import ask
+
+pytestmark = pytest.mark.skipif("OMERTA_TEST_NODE" not in os.environ, reason="needs OMERTA_TEST_NODE")
+DATA = random.Random(1).randbytes(100_000)
+
+
+@pytest.fixture(scope="module")
+def node():
+    return Node(os.environ["OMERTA_TEST_NODE"])
+
+
+@pytest.fixture(scope="module")
+def vm(node):
+    held = node.rent(memory_mib=192, allow="none", price_max=0, providers=[node.offers()[0].provider])
+    found = node.vm(held.id[:8])
+    yield found
+    del held  # closes its connection, as the end of a program does
+    until(lambda: [each.state for each in node.rentals() if each.id == found.id] == ["over"])
+    found.release()
+
+
+def test_an_unknown_api_version_is_refused(node):
+    with pytest.raises(OmertaError, match="version 1 of the local API, not 2"):
+        ask(node._socket, "list", api=2)
+
+
+def test_a_pool_checks_its_image_and_size_and_ends_with_its_connection(node):
+    assert "small" in node.images()
+    with pytest.raises(OmertaError, match="no image"):
+        node.pool("true", budget=0, image="absent")
+    with node.pool("true", budget=0, memory_mib=192) as pool, pytest.raises(OmertaError, match="0 to 200"):
+        pool.scale(201)
+    until(lambda: ask(node._socket, "swarm_view", id=pool.status.id)["state"] == "ended")
+
+
+def test_arguments_and_bytes_pass_unchanged(vm):
+    assert vm.run(["printf", "%s|", "it's $HOME", "ü *"]).stdout == "it's $HOME|ü *|"
+    out = io.BytesIO()
+    vm.run("cat", input=DATA, stdout=out)
+    assert out.getvalue() == DATA
+
+
+def test_failures_and_timeouts_are_reported(vm):
+    with pytest.raises(CommandError, match="status 3\nwhy"):
+        vm.run("echo why >&2; exit 3")
+    assert vm.run("sleep 500", timeout=1, check=False).timed_out
+
+
+def test_an_interrupt_kills_the_command(vm):
+    class Interrupting(io.BytesIO):
+        def write(self, data):
+            raise KeyboardInterrupt
+
+    with pytest.raises(KeyboardInterrupt):
+        vm.run("sleep 500 & echo $! >pid; echo started; wait", stdout=Interrupting())
+    vm.run("while grep -q sleep /proc/$(cat pid)/cmdline; do sleep 1; done", timeout=60)
+
+
+def test_files_and_folders_make_the_round_trip(vm, tmp_path):
+    script = tmp_path / "in/a b/.ü"
+    script.parent.mkdir(parents=True)
+    script.write_bytes(DATA)
+    script.chmod(0o755)
+    vm.upload(tmp_path / "in", "-it's")
+    vm.upload(script, "~/-it's/new/file")
+    vm.download("-it's", tmp_path / "out")
+    vm.download("-it's/new/file", tmp_path / "file")
+    assert sorted(os.listdir(tmp_path / "out")) == ["a b", "new"]
+    for name in ("out/a b/.ü", "out/new/file", "file"):
+        assert (tmp_path / name).read_bytes() == DATA
+        assert os.access(tmp_path / name, os.X_OK)
+    with pytest.raises(OmertaError, match="is a folder"):
+        vm.upload(script, "/tmp")
+
+
+@pytest.mark.parametrize(("remote", "message"), [("absent", "No such file"), ("/dev/zero", "more than 1048576 bytes")])
+def test_a_failed_download_changes_nothing(vm, tmp_path, remote, message):
+    (tmp_path / "file").write_text("old")
+    with pytest.raises(OmertaError, match=message):
+        vm.download(remote, tmp_path / "file", mib_max=1)
+    assert [each.read_text() for each in tmp_path.iterdir()] == ["old"]
+
+
+def test_a_rental_can_be_extended(vm):
+    assert vm.extend(5)
