@@ -194,7 +194,7 @@ class MergeCommandTest {
         "--sbatch=--time=10, is for --on slurm",
         "--image=omerta, are for --on kubernetes",
         "--claim=a:/b, are for --on kubernetes",
-        "--and-others, name that with --shard"
+        "--and-others, add --shard"
     })
     void whatIsMeantForAClusterDoesNotRunHere(String option, String advice) {
         assertEquals(3, omerta("sweep", scenario(GRID), "parts", option));

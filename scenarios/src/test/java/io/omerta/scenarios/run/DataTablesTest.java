@@ -153,7 +153,7 @@ class DataTablesTest {
             textBlock =
                     """
             from,to,km / a,b,900 ! `` ! line 1 ... "km" ... columns: {delay: NAME}
-            from,to,km / a,b,900 ! columns: {delay: km} ! no unit of delay
+            from,to,km / a,b,900 ! columns: {delay: km} ! not a unit of delay
             from,to,min,max / a,b,1,2 ! `` ! columns: {delay: NAME}
             from,to,rtt_v4,rtt_v6 / a,b,1,2 ! `` ! "rtt_v4", "rtt_v6" ... columns
             from,to,avg / a,b,1 ! columns: {delay: agv} ! did you mean "avg"
