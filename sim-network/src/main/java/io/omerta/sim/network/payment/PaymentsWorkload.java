@@ -106,7 +106,9 @@ public final class PaymentsWorkload implements ReplicationModel {
         this.purchaseType = eventType("payments: buys", this::buys);
         this.judgeType = eventType("payments: accepts", this::judges);
         this.inquiryType = eventType("payments: asks what it missed", this::inquires);
-        this.offerType = eventType("payments: provider receives a lock", this::offered);
+        // Declared types are part of the trace, and recorded attacks without purchases must still replay.
+        this.offerType =
+                spec.purchases().perDay() > 0 ? eventType("payments: provider receives a lock", this::offered) : -1;
     }
 
     /** Runs a workload with the reference engine beside this one, against the same attack. */
