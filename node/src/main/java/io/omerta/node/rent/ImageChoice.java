@@ -63,7 +63,7 @@ final class ImageChoice {
     }
 
     /** The provider's small image, or one built here if it has none. */
-    Image smallFor(Offer offer, RentingSteps.Say say) throws IOException {
+    Image smallFor(Offer offer, ProgressListener say) throws IOException {
         Optional<Image> theirs = providersImage(offer.provider(), say);
         if (theirs.isPresent()) {
             return theirs.get();
@@ -84,7 +84,7 @@ final class ImageChoice {
     }
 
     /** Empty if it refuses, as older programs do. */
-    private Optional<Image> providersImage(PeerId provider, RentingSteps.Say say) throws IOException {
+    private Optional<Image> providersImage(PeerId provider, ProgressListener say) throws IOException {
         for (int second = 0; second < BUILD_SECONDS_MAX; second++) {
             Optional<Note> reply;
             try {
@@ -110,7 +110,7 @@ final class ImageChoice {
     }
 
     /** Stores a provider's small image as this node's own. */
-    void fetchSmall(PeerId provider, RentingSteps.Say say) throws IOException {
+    void fetchSmall(PeerId provider, ProgressListener say) throws IOException {
         Image image = providersImage(provider, say)
                 .orElseThrow(() -> new RentException(
                         "this provider has no small image to share; \"omerta machine offers\" lists others"));

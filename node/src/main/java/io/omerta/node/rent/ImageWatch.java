@@ -31,9 +31,9 @@ final class ImageWatch {
 
     private final Port port;
     private final long imageBytes;
-    private final RentingSteps.Say say;
+    private final ProgressListener say;
 
-    ImageWatch(Port port, long imageBytes, RentingSteps.Say say) {
+    ImageWatch(Port port, long imageBytes, ProgressListener say) {
         this.port = port;
         this.imageBytes = imageBytes;
         this.say = say;

@@ -44,7 +44,7 @@ public final class MachineDesk implements Closeable {
     }
 
     /** Whoever has asked. */
-    record Client(SocketChannel channel) implements RentingSteps.Say {
+    record Client(SocketChannel channel) implements ProgressListener {
         @Override
         public void line(String text) throws IOException {
             write(JSON.createObjectNode().put("say", text));

@@ -18,13 +18,6 @@ import java.util.stream.Stream;
 
 /** One request for a machine, from the offers to the greeting of its SSH server. */
 public final class RentingSteps {
-    /** Tells whoever asked how far it is. */
-    @FunctionalInterface
-    public interface Say {
-        /** @throws IOException if nobody listens any more */
-        void line(String text) throws IOException;
-    }
-
     private static final long LOCK_NANOS = 600_000_000_000L;
     private static final long SSH_NANOS = 60_000_000_000L;
     private static final long POLL_NANOS = 100_000_000;
@@ -39,9 +32,9 @@ public final class RentingSteps {
     private final Tenant.Ports ports;
     private final Wish wish;
     private final Optional<Image> stored;
-    private final Say say;
+    private final ProgressListener say;
 
-    RentingSteps(Tenant tenant, Tenant.Ports ports, Wish wish, Optional<Image> stored, Say say) {
+    RentingSteps(Tenant tenant, Tenant.Ports ports, Wish wish, Optional<Image> stored, ProgressListener say) {
         this.tenant = tenant;
         this.ports = ports;
         this.wish = wish;

@@ -164,7 +164,7 @@ public final class Tenant implements AutoCloseable {
      * @param say takes a line for each step, and throws if whoever asked has gone
      * @throws RentException if there is none to be had, with the reason
      */
-    public Rented request(Wish wish, RentingSteps.Say say) throws IOException {
+    public Rented request(Wish wish, ProgressListener say) throws IOException {
         Rented rented = borrow(wish, say);
         try {
             keep(rented);
@@ -192,7 +192,7 @@ public final class Tenant implements AutoCloseable {
     }
 
     /** As {@link #request}, but the machine is not kept yet. */
-    Rented borrow(Wish wish, RentingSteps.Say say) throws IOException {
+    Rented borrow(Wish wish, ProgressListener say) throws IOException {
         EgressRules.of(wish.allow()); // what cannot be meant is said before anything is done
         return new RentingSteps(this, ports, wish, image(wish), say).take();
     }

@@ -2,15 +2,11 @@ package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.migration.V1Balances;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.ledger.Escrow;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.wire.PeerId;
-import java.util.List;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Lists what members have earned and spent in version 1, by the chains that a running node has verified, and writes it into its terms. */
@@ -18,9 +14,6 @@ final class FirstBalances {
 
     private static final long HOURS_MAX = 30 * 24;
     private static final int NAMED_MAX = 5;
-
-    private record Seen(
-            SortedMap<PeerId, Long> changesMicros, List<PeerId> absent, List<Escrow> open, long nowSeconds) {}
 
     private FirstBalances() {}
 
@@ -39,7 +32,7 @@ final class FirstBalances {
         if (hours < 0 || hours > HOURS_MAX) {
             throw new NodeRefusedException("--hours is 0 to " + HOURS_MAX + ", but was " + hours);
         }
-        Seen seen = node.look(peer -> seen(peer, terms));
+        V1Balances seen = node.look(peer -> V1Balances.of(peer, terms));
         if (!seen.absent().isEmpty() && !withoutAbsent) {
             throw new NodeRefusedException(
                     "this node lacks the chains of "
@@ -64,20 +57,8 @@ final class FirstBalances {
                 .createObjectNode()
                 .put(
                         "escrows_micros",
-                        seen.open().stream().mapToLong(Escrow::micros).sum());
-    }
-
-    private static Seen seen(Peer peer, NetworkTerms terms) {
-        SortedMap<PeerId, Long> changes = peer.v1().settledIncomes().holdingsMicros();
-        terms.grantsMicros().forEach((account, micros) -> changes.merge(account, -micros, Long::sum));
-        List<PeerId> absent = changes.keySet().stream()
-                .filter(account -> !account.equals(peer.chain().owner()) && peer.knows(account) < 0)
-                .toList();
-        changes.values().removeIf(micros -> micros == 0);
-        return new Seen(
-                changes,
-                absent,
-                List.copyOf(peer.v1().settledIncomes().openEscrows().values()),
-                peer.money().orElseThrow().books().nowSeconds());
+                        seen.open().stream()
+                                .mapToLong(V1Balances.OpenEscrow::micros)
+                                .sum());
     }
 }
