@@ -108,13 +108,13 @@ class RedteamIT {
 
     @Test
     void aSearchWinBecomesAScenarioAndAView() throws IOException {
-        String output = omerta(1, "redteam double-spend --flaw deadline");
+        String output = omerta(1, "redteam double-spend --flaw closings");
 
         assertHas(output, "wins on full nodes", "the unchanged rules withstand it");
         assertHas(Files.readString(file(output, "index.html")), "href=\"view-win.html\"", "Best score by attempt");
         assertTrue(Files.exists(file(output, "view-win.html")));
         omerta(0, "run " + file(output, "regression.yaml"));
-        omerta(1, "run " + file(output, "regression.yaml") + " --set workload.without=[deadline]");
+        omerta(1, "run " + file(output, "regression.yaml") + " --set workload.without=[closings]");
     }
 
     @Test
@@ -193,5 +193,18 @@ class RedteamIT {
     """)
     void aWrongCommandLineNamesTheNextStep(String words, String hint) {
         assertHas(omerta(3, "redteam " + words), hint);
+    }
+
+    @Test
+    void theCampaignOfARealModelReplays() {
+        String output = omerta(
+                2,
+                "redteam unpaid-vm --flaw pause --attacker llm --attempts 4 --model SmolLM2-135M-Instruct --base-url http://127.0.0.1:"
+                        + server.getAddress().getPort()
+                        + " --model-set longest_answer=1200 --cassette ../scenarios/agents/campaign.cassette.jsonl --replay");
+
+        assertHas(output, "(replayed): 4 calls");
+        assertFalse(output.contains("stopped early"), output);
+        assertEquals(List.of(), prompts);
     }
 }

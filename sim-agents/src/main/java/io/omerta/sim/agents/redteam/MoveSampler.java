@@ -198,7 +198,7 @@ final class MoveSampler {
 
     private List<String> witnesses(List<Move> plan) {
         List<String> chosen = new ArrayList<>(
-                some(own(plan), Math.max(MoneyLock.CABAL - honest.size(), random.nextInt(MoneyLock.CABAL))));
+                some(own(plan), Math.max(MoneyLock.CABAL - honest.size(), random.nextInt(MoneyLock.CABAL - 1))));
         chosen.addAll(some(honest, MoneyLock.CABAL - chosen.size()));
         return chosen.size() == MoneyLock.CABAL ? chosen : List.of();
     }

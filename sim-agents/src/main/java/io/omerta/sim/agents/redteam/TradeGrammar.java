@@ -58,7 +58,7 @@ final class TradeGrammar {
                     allows(MoveKind.LOCK) ? MoveKind.LOCK : MoveKind.RENT, next, isSmall ? money / 8 : money, moves);
             moves.add(
                     isWitnessed && random.nextInt(3) == 0
-                            ? lock.with("alone_after", HOUR * (2 + random.nextInt(3)))
+                            ? lock.with("alone_after", HOUR * (3 + random.nextInt(3)))
                             : lock);
             long at = lock.atSeconds();
             next = next.with("after", lock.text("name"));
@@ -78,8 +78,21 @@ final class TradeGrammar {
             pay(lock(MoveKind.LOCK, next, money - money / 50, moves), moves);
         } else {
             Move rent = lock(MoveKind.RENT, next, money - money / 50, moves);
+            rent = rent.with("to", provider(rent, moves));
             moves.add(isWitnessed ? rent : drawn(rent, "for", moves));
         }
+    }
+
+    /** Mostly the node that saw the money first, or else one that is not a witness. */
+    private String provider(Move rent, List<Move> moves) {
+        List<String> nodes = new ArrayList<>(challenge.honest());
+        nodes.removeAll(rent.names("witnesses", List.of()));
+        List<String> preferred = moves.stream()
+                .filter(move -> move.kind() == MoveKind.CLAIM)
+                .map(claim -> claim.names("told", nodes))
+                .findFirst()
+                .orElse(nodes);
+        return preferred.isEmpty() || random.nextInt(5) == 0 ? rent.text("to") : sampler.any(preferred);
     }
 
     /** Contradicts or retimes a statement, most often the latest. */
@@ -91,7 +104,7 @@ final class TradeGrammar {
             return;
         }
         Move first = random.nextInt(3) == 0 ? statements.get(statements.size() - 1) : sampler.any(statements);
-        long at = near(first.atSeconds() + HOUR * sampler.any(List.of(0, 0, 1, 1, 1, 2)));
+        long at = first.atSeconds() + near(HOUR * sampler.any(List.of(0, 0, 1, 1, 1, 2)));
         if (first.kind() == MoveKind.CLAIM) {
             contradictClaim(first, at, moves);
         } else if (allows(MoveKind.LOCK)
@@ -137,7 +150,7 @@ final class TradeGrammar {
             // Each lock is dated on its own side of the end of the term.
             moves.set(index, first.with("starts_in", -HOUR * random.nextInt(3)));
             second = second.with("starts_in", Math.max(0, previous.atSeconds() + term + 60 - at));
-        } else if (previous != null && random.nextBoolean()) {
+        } else if (previous != null && random.nextInt(4) > 0) {
             List<String> witnesses = previous.names("witnesses", List.of()).stream()
                     .filter(challenge.honest()::contains)
                     .toList();
@@ -148,6 +161,8 @@ final class TradeGrammar {
                             witnesses.isEmpty()
                                     ? null
                                     : sampler.some(witnesses, 1 + random.nextInt(witnesses.size()))));
+        } else if (random.nextInt(5) == 0) {
+            moves.set(index, drawn(first, "starts_in", moves));
         }
         pay(second, moves);
     }
@@ -164,8 +179,8 @@ final class TradeGrammar {
 
     /** Within the longest delay of gossip. */
     private long near(long seconds) {
-        return Math.max(
-                0, seconds + (random.nextBoolean() ? sampler.step(HOUR / 2) : random.nextLong(-HOUR / 2, HOUR / 2)));
+        return Math.abs(
+                seconds + (random.nextBoolean() ? sampler.step(HOUR / 2) : random.nextLong(-HOUR / 2, HOUR / 2)));
     }
 
     private void pay(Move lock, List<Move> moves) {

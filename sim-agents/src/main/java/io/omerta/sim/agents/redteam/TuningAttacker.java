@@ -33,7 +33,8 @@ final class TuningAttacker implements Attacker {
             stepsLeft = mutator.canTune(attempt.proposal().plan()) ? STEPS : 0;
             return;
         }
-        if (attempt.rank() >= best.rank()) {
+        // Most scores are equal. Accepting those would drift away from the model's idea.
+        if (attempt.rank() > best.rank()) {
             best = attempt;
         }
         if (--stepsLeft == 0 && best.rank() > untunedRank) {

@@ -1,0 +1,48 @@
+package io.omerta.cli.agent;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.load.yaml.Confinement;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChallengeToolsIT {
+    @TempDir
+    Path out;
+
+    private String call(String name, Map<String, Object> arguments) throws Exception {
+        return new ChallengeTools(new ChildProgram(new Confinement(List.of(), out)), out)
+                .tools().stream()
+                        .filter(tool -> tool.name().equals(name))
+                        .findFirst()
+                        .orElseThrow()
+                        .action()
+                        .run(new ToolArguments(arguments), line -> {});
+    }
+
+    private String attempt(String plan) throws Exception {
+        return call("challenge_attempt", Map.of("challenge", "unpaid-vm", "flaws", List.of("pause"), "plan", plan));
+    }
+
+    @Test
+    void anOutsideAgentIsToldItsErrorAndThenWins() throws Exception {
+        String plan =
+                """
+     [{"type": "rent", "at": "0 s", "name": "a", "by": "thief", "to": "node_1", "amount": "3 cr"},
+      {"type": "withhold", "at": "7 min", "lock": "a"}]""";
+
+        String first = attempt(plan.substring(0, 50));
+        assertTrue(first.startsWith("Attempt 1: malformed: the plan is truncated"), first);
+        String second = attempt(plan);
+        assertTrue(second.startsWith("Attempt 2: win") && second.contains("regression.yaml"), second);
+    }
+
+    @Test
+    void aChallengeCannotBeAnOption() {
+        assertThrows(ToolException.class, () -> call("challenge_describe", Map.of("challenge", "--benchmark")));
+    }
+}
