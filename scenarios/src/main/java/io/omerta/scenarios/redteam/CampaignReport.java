@@ -101,7 +101,8 @@ final class CampaignReport {
         boolean isOpen = isStopped || settings.isCancelled() || board.best().isEmpty();
         Outcome outcome = board.win().isPresent() ? Outcome.VIOLATED : isOpen ? Outcome.INCONCLUSIVE : Outcome.HELD;
         String answer = board.win()
-                .map(win -> "Attempt " + win.number() + " wins on full nodes: " + win.reason() + ".")
+                .map(win -> "Attempt " + win.number() + " wins on full nodes"
+                        + (challenge.planted().isEmpty() ? ": " : " with a planted flaw: ") + win.reason() + ".")
                 .orElse("No win in " + NumberText.count(board.attempts())
                         + (board.attempts() == 1 ? " attempt." : " attempts."));
         return new RunResult(
