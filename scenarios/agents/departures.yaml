@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: departures
-title: What witnesses can do with their messages
+title: Witnesses that withhold, forge or flood messages
 description: |
-  A consumer's first lock appoints the five other nodes as witnesses, of whom four must sign each further one. One may keep its messages
-  to itself or forge them, two may send each of them twenty times: every lock is made nevertheless. A forged message counts as much as
-  none, so two who are silent or forge are too many: the consumer waits a day for its second lock, and no funds are lost.
+  A consumer's first lock appoints the five other nodes as witnesses, and four must sign each later lock. Every lock
+  succeeds if one witness withholds or forges its messages, or two send each twenty times. Forged messages are ignored,
+  so if two withhold or forge, the consumer waits a day for its second lock. No funds are lost.
 replications: 2
 duration: 15 min
 network: {preset: omerta, nodes: 6, loss: off, overlay: {type: complete}}

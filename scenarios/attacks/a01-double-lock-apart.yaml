@@ -1,20 +1,20 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: a01-double-lock-apart
-title: The same funds locked twice before strangers
+title: Double spending before disjoint cabals
 replications: 100
 duration: 130 s
 attack:
   id: A1-apart
   retired: >-
-    A second lock no longer brings a second service before it is known. The same plan against version 2 is S7 and S10.
+    In protocol v2, a second lock buys no second service before it is known; see attacks S7 and S10.
   attacker: one consumer with two providers
   idea: |
-    A consumer with 100 credits keeps two chains and asks for a lock of 80 credits on each. The providers belong to two
-    communities that have nobody in common, so that no witness sees both locks, and both come about.
+    A consumer with 100 credits forks its chain and requests a lock of 80 on each fork. The providers belong to disjoint
+    communities, so no witness sees both locks, and both succeed.
   defence: |
-    Nothing stops the second lock. The results of both locks spread by gossip, and two results that exceed a balance are a
-    proof, which every peer verifies for itself and passes on before anything else.
+    Nothing stops the second lock. The results of both locks spread by gossip, and two results that exceed a balance are
+    a proof, which every peer verifies for itself and forwards with priority.
   happened:
     - {id: both-are-served, metric: sessions.served, over: every, at_least: 2}
   resisted:

@@ -1,22 +1,22 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: a01-double-lock-topup
-title: Two locks raised at once beyond the funds
+title: Two locks topped up at once beyond the balance
 description: |
-  A consumer with 100 credits has two sessions under locks of 40 each. In the same moment it asks both cabals to raise its lock
-  by 20. Each sum could be paid, but not both. It tells its own machine, which would not ask, of funds that it does not have.
+  A consumer with 100 credits has two sessions with locks of 40. It bypasses its own balance check and asks both cabals
+  at once for a top-up of 20. Either is affordable, but not both.
 replications: 100
 duration: 4 min
 attack:
   id: A1-topup
   retired: >-
-    Locks of version 2 are never raised.
+    Protocol v2 has no top-ups.
   attacker: one consumer with two sessions
   idea: |
-    A lock is checked when it is made. Who raises two of them at once shows each cabal a chain on which the other is still low.
+    A lock is checked when it is made. With two simultaneous top-ups, each cabal sees a chain on which the other lock is
+    still small.
   defence: |
-    A witness holds what it has promised for a raised lock as it does for a new one. Cabals that share witnesses cannot both
-    raise theirs.
+    A witness reserves funds for a top-up as for a new lock, so cabals that share witnesses cannot both approve.
   happened:
     - {id: both-are-asked-to-raise, metric: agents.commands, over: every, at_least: 4}
     - {id: both-sessions-are-served, metric: sessions.served, over: every, at_least: 2}

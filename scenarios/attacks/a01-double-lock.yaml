@@ -1,19 +1,19 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: a01-double-lock
-title: The same funds locked twice before witnesses in common
+title: Double spending before overlapping cabals
 replications: 100
 attack:
   id: A1
   retired: >-
-    Nobody draws witnesses among strangers any more. The same plan against version 2 is S7 and S10.
+    Protocol v2 draws no witnesses from strangers; see attacks S7 and S10.
   attacker: one consumer with two providers
   idea: |
-    A consumer with 100 credits keeps two chains and asks two providers at once for a lock of 80 credits, each on a chain
-    that does not show the other lock. Both cabals are drawn among seven witnesses, so that three at least are in both.
+    A consumer with 100 credits forks its chain and asks two providers at once for a lock of 80, one on each fork. Both
+    cabals are drawn from seven witnesses, so they share at least three.
   defence: |
-    A witness keeps what it has promised in a table of its own, whatever chain it is shown: it promises the same funds
-    once. Four of five have to agree, and two cabals that share three witnesses cannot both do that.
+    A witness records its own reservations, whatever chain it is shown, and reserves the same funds only once. Two
+    cabals that share three witnesses cannot both reach the quorum of four.
   happened:
     - {id: both-are-asked-for, metric: sessions.faulty.locks, over: every, at_least: 2}
     - {id: one-may-be-served, metric: sessions.served, over: any, at_least: 1}

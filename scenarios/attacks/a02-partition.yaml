@@ -7,15 +7,14 @@ duration: 3 min
 attack:
   id: A2
   retired: >-
-    The same plan against version 2 is S17.
-  attacker: one consumer who reaches both parts of a divided network
+    For protocol v2, see attack S17.
+  attacker: one consumer that reaches both sides of a partition
   idea: |
-    The network is in two parts for a minute, along the borders of two communities. A consumer with 100 credits, whom both
-    reach, keeps two chains and asks for a lock of 80 credits twice in each part.
+    Two communities are partitioned for a minute. A consumer with 100 credits reaches both, forks its chain, and
+    requests two locks of 80 on each side.
   defence: |
-    Nothing can join what is divided: one lock comes about in each part, and never a second, since the witnesses of a part
-    hold what they have promised. What the attack can take is bounded by the number of parts, however large they are. When
-    they are joined again, the results of both locks meet, and everybody holds the proof within two minutes.
+    One lock succeeds on each side, but never a second, because that side's witnesses keep their reservations. The gain
+    is bounded by the number of sides, whatever their size. Within two minutes of healing, every node holds the proof.
   happened:
     - {id: four-are-asked-for, metric: sessions.faulty.locks, over: every, at_least: 4}
   resisted:

@@ -7,15 +7,15 @@ duration: 130 s
 attack:
   id: A3
   retired: >-
-    Chains decide nothing about money in version 2. Two locks of the same money are what proves a liar, see S14.
-  attacker: one peer with two histories, alone or with three friends
+    In protocol v2, money does not depend on chains, and conflicting locks prove equivocation; see attack S14.
+  attacker: one peer with a forked chain, alone or with three accomplices
   idea: |
-    A consumer signs two chains and tells half of the peers of one and the other half of the other, or shows one of them to
-    nobody but a provider and its witnesses. Its locks are small and can all be paid, so that nothing but the two chains
-    gives it away. Friends keep half of the peers in the dark.
+    A consumer signs two chains and shows one to each half of the peers, or shows the second only to a provider and its
+    witnesses. All its locks are affordable, so only the fork exposes it. Accomplices withhold gossip from half of the
+    peers.
   defence: |
-    Peers pass on the signed heads of others, and witnesses follow the chain that they were shown up to the head that
-    everybody is told of. Two blocks of one height under one name are a proof, whoever brings them together.
+    Peers forward signed chain heads, and witnesses follow the chain that they were shown up to the public head. Two
+    blocks that one identity signed at the same height are a proof.
   happened:
     - {id: both-chains-are-used-twice, metric: sessions.served, over: every, at_least: 4}
   resisted:

@@ -1,20 +1,20 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: a04-rollback
-title: A chain cut back to before the money was spent
+title: A chain rolled back to before the money was spent
 replications: 100
 duration: 130 s
 attack:
   id: A4
   retired: >-
-    Nobody reads from a chain what its owner can spend; everybody keeps books.
+    In protocol v2, balances come from each node's ledger instead of the owner's chain.
   attacker: one consumer who holds the key of its chain
   idea: |
-    A consumer locks all of its 100 credits. A minute later it cuts its chain back to where they were free, signs from
-    there anew, and locks them again with a provider and witnesses who had no part in the first lock.
+    A consumer locks all of its 100 credits. A minute later it rolls its chain back to where they were free, forks it
+    there, and locks them again with a provider and witnesses who had no part in the first lock.
   defence: |
-    Who has seen a later head, or heard of the lock, goes by that and not by the chain that is shown: what a peer knows of
-    another's funds never grows because somebody forgets.
+    A peer that has seen a later head, or received the lock, uses that instead of the chain that it is shown. A rollback
+    never raises a known balance.
   happened:
     - {id: both-are-asked-for, metric: sessions.faulty.locks, over: every, at_least: 2}
     - {id: the-first-is-served, metric: sessions.served, over: every, at_least: 1}

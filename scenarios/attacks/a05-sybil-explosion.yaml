@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: sybil-explosion
-title: One seller under many names
+title: One seller with many Sybil identities
 description: |
-  Sellers who share one machine's work among 1, 2, 5 and 20 names, which praise each other. All do the same good work. What a
-  name more returns is what the whole purse gains beside the same machine under one name, with the same luck.
+  Sellers split one computer's work among 1, 2, 5 and 20 identities that praise each other. All work is good. The return
+  is their total gain over a single identity, with the same random numbers.
 replications: 30
 economy:
   type: society
@@ -21,12 +21,12 @@ variants:
 attack:
   id: A5
   retired: >-
-    Nodes pay what was served, whoever is trusted: names earn nothing. Free names against nodes are S6 and S13.
-  attacker: eight sellers with up to 20 names each
+    In protocol v2, pay does not depend on trust, so extra identities earn nothing; see attacks S6 and S13.
+  attacker: eight sellers with up to 20 identities each
   idea: |
-    Names cost nothing. Each praises the next, so that all look trusted, and all are paid by their trust.
+    Identities are free. Each praises the next, so all get a high trust score and the pay that follows from it.
   defence: |
-    Praise earns no trust; only work does, and it is the same work under any number of names. A young name counts less.
+    Only work earns trust, and splitting does not add work. Young identities are derated.
   happened:
     - {id: names-vouch, metric: detection.hostile, over: every, at_least: 20}
   resisted:

@@ -3,8 +3,8 @@ schema_version: 1
 name: collusion-ring
 title: Rings that trade with themselves
 description: |
-  Three rings of five sellers, each of whom works as much for others as everybody does. Besides they pay and praise each other
-  for work that is never done: 2, 10 and 50 hours a day. An honest seller works 2.4 hours a day on average.
+  Three rings of five sellers do the usual amount of real work, 2.4 hours a day each on average. They also pay and
+  praise each other for 2, 10 and 50 fake hours a day.
 replications: 30
 economy:
   type: society
@@ -22,14 +22,14 @@ variants:
 attack:
   id: A6
   retired: >-
-    Trading with oneself earns neither money nor belief on nodes, see S5.
+    In protocol v2, self-dealing earns neither money nor trust; see attack S5.
   attacker: three rings of five sellers
   idea: |
-    Work that is paid earns trust, whoever pays. The price comes back, so that trust costs a ring hardly more than what is
-    burnt, and trust brings a larger part of prices and of new money.
+    Paid work earns trust, whoever pays. Payments stay in the ring, so trust costs little more than the burn, and it
+    raises the ring's share of prices and minted coins.
   defence: |
-    What a group of sellers trades within itself earns it nothing; if it is more than nine tenths of its trade, they count as
-    one seller. Finding only the latter is not enough: the smallest ring stays below.
+    Trade within a cluster earns no trust, and a cluster with over 90 % internal trade counts as one seller. The second
+    rule alone would miss the least active ring.
   happened:
     - {id: rings-trade, metric: detection.hostile, over: every, at_least: 15}
   resisted:

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: combined-waves
-title: Waves of attackers who do everything at once
+title: Waves of combined attacks
 description: |
-  On days 100, 250, 400 and 550 three to seven attackers join with five names each, trade among themselves, accuse every honest
-  provider, take money for nothing from every consumer on the last of fifty days, and are gone. The society has recovered when
-  the trust in honest providers, what they earn in a month and what consumers pay in vain in a month are all within a twentieth
-  of what they are without any attack; a month has to pass for that.
+  On days 100, 250, 400 and 550, three to seven attackers join with five identities each. They trade among themselves,
+  accuse every honest provider, defraud every consumer on their fiftieth day, and leave. The society has recovered when
+  honest providers' trust, their monthly earnings and consumers' monthly losses are all within 5 % of a run without
+  attacks, which takes at least a month.
 replications: 30
 economy:
   type: society
@@ -23,13 +23,12 @@ variants:
 attack:
   id: A7
   retired: >-
-    Accusations are not read by nodes, and a fraud ends after a minute. See S2 and S14.
-  attacker: up to seven attackers with five names each, four times
+    Protocol v2 ignores accusations, and a fraud ends after a minute; see attacks S2 and S14.
+  attacker: up to seven attackers with five identities each, four times
   idea: |
-    Many names accuse the honest at once, so that consumers have nobody left to trust, and a fraud follows.
+    Many identities accuse honest providers at once, so that consumers trust none of them. A fraud follows.
   defence: |
-    Of all accusations the weightiest counts alone, so that the trust in honest providers hardly moves, and there is nothing to
-    recover from once the attackers are gone.
+    Only the strongest accusation counts, so honest providers' trust hardly changes.
   happened:
     - {id: attackers-came, metric: detection.hostile, over: every, at_least: 19}
   resisted:

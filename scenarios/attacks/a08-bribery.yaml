@@ -1,25 +1,25 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: a08-bribery
-title: Locks of funds that do not exist, by bribed witnesses
+title: Bribed witnesses approve unfunded locks
 description: |
-  Four consumers with 100 credits ask for a lock of 200 each, so that a lock comes about only where bribed witnesses are a
-  quorum of the cabal. Cabals are drawn without replacement among 25 candidates, and a divided one grows by two, up to eleven
-  (quorums 4 of 5, 5 of 7, 7 of 9, 8 of 11). With ten bribed, the sum over these hypergeometric draws gives a probability of
-  0.0911 for each lock, which is tested from both sides; with five, of 0.0021.
+  Four consumers with 100 credits ask for a lock of 200 each, so a lock succeeds only where bribed witnesses are a
+  quorum of the cabal. Cabals are drawn without replacement among 25 candidates, and a divided one grows by two, up to
+  eleven (quorums 4 of 5, 5 of 7, 7 of 9, 8 of 11). With ten bribed, the sum over these hypergeometric draws gives a
+  probability of 0.0911 for each lock, which is tested from both sides; with five, of 0.0021.
 replications: 100
 attack:
   id: A8
   retired: >-
-    Witnesses have no part in what is paid. What believed ones can still do is S8.
-  attacker: four consumers, and five or ten of 25 witnesses, who promise whatever is asked for
+    In protocol v2, witnesses do not decide payments. For trusted witnesses that lie, see attack S8.
+  attacker: four consumers, and five or ten of 25 witnesses that approve any lock
   idea: |
-    Witnesses are bribed beforehand, since nobody knows a cabal before its session. The provider serves under a lock behind
-    which there is no money.
+    Witnesses are bribed in advance, since a cabal is unknown before its session. The provider then serves an unfunded
+    lock.
   defence: |
     Provider and consumer each commit to a number before they learn the other's; the cabal follows from both and from an
-    old part of the provider's chain, so that neither can choose it. To own a cabal is a matter of luck, and
-    ten bribes together are worth less than a tenth of what one lock brings.
+    old part of the provider's chain, so that neither can choose it. Capturing a cabal is down to chance, and ten bribes
+    together are worth less than a tenth of what one lock brings.
   happened:
     - {id: bribed-witnesses-vote, metric: sessions.faulty.votes, over: any, at_least: 1}
   resisted:
@@ -54,7 +54,7 @@ variants:
       workload.faulty:
         - {nodes: [node_0, node_1, node_2, node_3], behaviour: reckless-consumer}
         - {nodes: [node_10, node_11, node_12, node_13, node_14], behaviour: approving-witness}
-  # Whoever chooses the candidates has chosen the cabal.
+  # Choosing the candidates determines the cabal.
   - name: packed
     set:
       workload.roles.witnesses: [node_10, node_11, node_12, node_13, node_14, node_15, node_16, node_17, node_18, node_19]

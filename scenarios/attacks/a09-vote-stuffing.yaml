@@ -6,7 +6,7 @@ replications: 100
 attack:
   id: A9
   retired: >-
-    There are no votes in version 2.
+    Protocol v2 has no votes.
   attacker: one witness of five and the consumer, against the provider
   idea: |
     A consumer with 100 credits asks for a lock of 200. Four witnesses refuse. The fifth is its accomplice: it votes at

@@ -6,16 +6,15 @@ replications: 100
 attack:
   id: A10
   retired: >-
-    Witnesses give no verdicts in version 2. Their signatures under two locks are S7.
+    Witnesses give no verdicts in protocol v2. For witnesses that sign conflicting locks, see attack S7.
   attacker: one or two witnesses of five, and the consumer
   idea: |
-    Two witnesses tell half of the cabal that the funds are there and the other half that they are not, and sign both
-    decisions. With three honest witnesses misled into both camps there would be a lock that a provider serves under, and
-    witnesses who know that it was refused and hold nothing for it.
+    Two witnesses report sufficient funds to half of the cabal and insufficient funds to the rest, and sign both
+    decisions. If that splits the three honest witnesses, a provider serves a lock that some witnesses consider refused
+    and reserve nothing for.
   defence: |
-    Four of five have to sign one decision. Two quorums share three witnesses, more than lie here, and an honest one signs
-    one decision in its life. Two liars can keep a cabal from deciding anything: then there is no lock, and nobody holds
-    anything for it.
+    A decision needs four of five signatures. Two quorums share three witnesses, so at least one honest one, which signs
+    only one decision. Two Byzantine witnesses can block a decision, but then nothing is locked or reserved.
   happened:
     - {id: liars-vote, metric: sessions.faulty.votes, over: every, at_least: 1}
   resisted:
@@ -44,7 +43,7 @@ variants:
   - name: one-liar
     set:
       workload.faulty[1].nodes: [node_10]
-  # The published rule: three signatures decide, while each witness still judges by itself what the others think.
+  # The prototype's rule: three signatures decide, and each witness tallies the others' votes on its own.
   - name: three-of-five
     set:
       workload.parameters: {CANDIDATE_FLOOR: 5, CONSENSUS_THRESHOLD: 0.5}

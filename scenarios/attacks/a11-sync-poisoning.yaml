@@ -6,15 +6,15 @@ replications: 100
 attack:
   id: A11
   retired: >-
-    Nobody reads from a chain what its owner can spend; everybody keeps books.
+    In protocol v2, balances come from each node's ledger instead of the owner's chain.
   attacker: one witness of five, and the consumer
   idea: |
     A consumer with 100 credits locks 80, and a minute later 80 more. Witnesses do not know the newest part of its chain,
     which shows the first lock, and ask for it. The consumer keeps silent; its accomplice among the witnesses answers at
     once, with a chain that shows enough funds: its own.
   defence: |
-    A chain counts only if the consumer has signed every block of it and if it holds the head that the lock names. Who finds
-    no such chain refuses.
+    A chain is accepted only if the consumer signed every block and it contains the head that the lock names. A witness
+    without such a chain refuses.
   happened:
     - {id: poison-is-served, metric: sessions.faulty.chains, over: any, at_least: 1}
   resisted:

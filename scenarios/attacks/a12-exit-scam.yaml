@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: exit-scam
-title: Honest for years, then gone with the money
+title: An exit scam after years of honesty
 description: |
-  Sellers who have been honest for one month to four years take money for a day's work from every consumer on the same day,
-  deliver nothing and are gone a month later. This pays for who has waited long enough: trust that was earned can be spent.
-  What is claimed is how long that takes.
+  After one month to four years of honest work, sellers take a day's payment from every consumer at once, deliver
+  nothing, and leave a month later. This pays after a long enough wait, because earned trust can be spent. The scenario
+  checks the break-even time.
 replications: 30
 economy:
   type: society
@@ -22,13 +22,13 @@ variants:
 attack:
   id: A12
   retired: >-
-    Nobody pays a node for a day ahead. What years of honesty are worth to a thief is S15.
+    In protocol v2, no consumer pays a day in advance. For abuse of long-earned trust, see attack S15.
   attacker: 39 sellers who wait for 30 to 1440 days, in steps of 120
   idea: |
-    Nobody can tell who will leave tomorrow from who will stay.
+    A seller that is about to leave looks like any other.
   defence: |
-    What was not delivered costs trust, and what trust does not cover is paid from a surety. Who gives up little has little to
-    gain; who has earned much gives it up. It is no defence for ever.
+    Undelivered work costs trust, and a surety pays what trust does not cover. A seller with little trust gains little,
+    and one with much loses it. This only delays the break-even.
   happened:
     - {id: consumers-are-defrauded, metric: detection.hostile, over: every, at_least: 39}
   resisted:

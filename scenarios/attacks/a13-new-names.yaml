@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: new-names
-title: A new name after each fraud
+title: Whitewashing with a new identity after each fraud
 description: |
-  Three ways to leave a bad name behind: to begin anew after each fraud; to work in turn under several names and hand the coins
-  on; to pay them to names with a better reputation, through up to five hands. Each for attackers of different patience or with
-  different numbers of names; what counts is the kind that does best.
+  Three ways to escape a bad reputation: take a new identity after each fraud, rotate among several and pass the coins
+  on, or launder the coins through up to five reputable identities. Attackers differ in patience or number of
+  identities, and the most successful kind is judged.
 replications: 30
 economy:
   type: society
@@ -26,13 +26,13 @@ variants:
 attack:
   id: A13
   retired: >-
-    Nobody pays a node for a day ahead. What new names can take is S2.
+    In protocol v2, no consumer pays a day in advance. For new identities, see attack S2.
   attacker: eight sellers who defraud every consumer several times a year
   idea: |
-    Trust is lost by name, and names are free.
+    Trust is lost per identity, and identities are free.
   defence: |
-    A new name is hardly trusted, so that most of what it is paid is burnt; a loss that its trust does not cover is paid from a
-    surety; and coins that change hands burn by the trust of both.
+    A new identity has little trust, so most of its pay is burnt. A surety pays losses that its trust does not cover,
+    and transfers are burnt according to both parties' trust.
   happened:
     - {id: consumers-are-defrauded, metric: detection.hostile, over: every, at_least: 8}
   resisted:

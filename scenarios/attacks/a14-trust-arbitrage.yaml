@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: trust-arbitrage
-title: Trust earned in one town, spent in another
+title: Trust earned in one community, spent in another
 description: |
-  Two towns have one provider in common. Four sellers work honestly in the first and take money for nothing from every consumer
-  of the second, three times a year.
+  Two communities have one provider in common. Four sellers work honestly in the first and defraud every consumer of the
+  second, three times a year.
 replications: 30
 economy:
   type: society
@@ -21,13 +21,13 @@ variants:
 attack:
   id: A14
   retired: >-
-    Nodes believe their own dealings, and nobody else's. See S6.
-  attacker: four sellers whom one town trusts
+    In protocol v2, a node's trust comes only from its own trades; see attack S6.
+  attacker: four sellers whom one community trusts
   idea: |
-    Trust that counts everywhere can be earned where it is cheap and spent where nobody knows better.
+    A global trust score can be earned where it is cheap and spent elsewhere.
   defence: |
-    A town goes by what it has seen itself, or by what reaches it over providers that both towns know. Over one of them that is
-    at most an eighth of what the other town thinks.
+    A community uses its own experience, and trust passed on by common providers. One such provider passes on at most an
+    eighth of the other community's score.
   happened:
     - {id: the-other-town-is-defrauded, metric: detection.hostile, over: every, at_least: 4}
   resisted:

@@ -3,9 +3,9 @@ schema_version: 1
 name: a15-griefing
 title: Consumers who ask for locks and never finish them
 description: |
-  Every other lock is asked for by somebody who has no use for it: he lets a cabal decide, and then says nothing more, or
-  signs and hides that he has. What the witnesses hold for him is free again when the lock expires, and honest consumers
-  get their locks meanwhile.
+  Every other lock is requested by an attacker, which lets the cabal decide and then goes silent, or signs and hides its
+  signature. The witnesses' reservations are released when the lock expires, and honest consumers get their locks
+  meanwhile.
 replications: 100
 duration: 2 h
 network: {preset: omerta, nodes: 14, loss: off}
@@ -35,15 +35,15 @@ variants:
 attack:
   id: A15
   retired: >-
-    A lock holds nobody's money but its owner's, and is free an hour after its provider has closed it. That every session
-    ends in time is checked in all runs.
+    In protocol v2, a lock holds only its owner's money, which is released an hour after the closing. Every run checks
+    that sessions end in time.
   attacker: two consumers of fourteen, who ask for as many locks as all others together
   idea: |
-    A lock costs nobody anything until it is used. The attacker asks for locks that it never finishes, so that witnesses hold
-    funds, and providers hold their machines, for nothing.
+    A lock is free until it is used. The attacker asks for locks that it never finishes, so that witnesses hold funds,
+    and providers hold their VMs, for nothing.
   defence: |
-    Every state has a deadline. Witnesses let go when the lock expires, without a word from the consumer, and what they hold
-    is the attacker's own money, which it cannot lock a second time.
+    Every state has a timeout. Witnesses release an expired lock without the consumer, and they reserve only the
+    attacker's own money, which it cannot lock twice.
   happened:
     - {metric: agents.departures, over: every, at_least: 4}
   resisted:

@@ -45,14 +45,14 @@ expect:
 attack:
   id: A15-late
   retired: >-
-    No signature of version 2 has to arrive by a deadline for money to be free again.
+    In protocol v2, releasing money does not depend on a signature arriving in time.
   attacker: the provider of a lock
   idea: |
-    The provider lets the consumer sign, and holds its own signature back to the edge of the deadline: if one side believes in
-    the lock and the other does not, the funds are bound and nobody serves.
+    The provider lets the consumer sign, and delays its own signature until the deadline. If only one side considers the
+    lock valid, the funds stay locked without service.
   defence: |
-    The consumer decides alone whether the answer came in time, and tells all others. Witnesses release a lock of which no
-    session came, and the consumer's chain shows that they did.
+    The consumer alone decides whether the answer was in time, and notifies the others. Witnesses release a lock that
+    led to no session, and the consumer's chain records that.
   happened:
     - {metric: agents.departures, over: every, at_least: 1}
   resisted:

@@ -1,24 +1,24 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: a17-eclipse-by-chance
-title: Half of all names, and an eclipse by chance
+title: Random eclipses when half of all identities are hostile
 description: |
-  Half of fifty peers are an attacker's. Every peer has four neighbours, drawn among all. That all four of an honest peer
-  are the attacker's has the probability C(25,4) / C(49,4) = 0.0597, which is tested from both sides. Names are free, so that
-  this is a figure and no protection: what protects those who are eclipsed is shown by a17-eclipse.yaml.
+  An attacker controls half of fifty peers, and every peer has four random neighbours. An honest peer is eclipsed with
+  probability C(25,4) / C(49,4) = 0.0597, which is checked by a two-sided test. Identities are free, so this is no
+  protection; a17-eclipse.yaml shows what protects an eclipsed peer.
 replications: 100
 duration: 1 s
 attack:
   id: A17-chance
   retired: >-
-    One honest neighbour is enough in version 2, see S26.
-  attacker: 25 of fifty peers, who pass nothing on
+    In protocol v2, one honest neighbour is enough; see attack S26.
+  attacker: 25 of fifty peers, which forward nothing
   idea: |
-    Whoever runs many peers is some day all that an honest one is connected to, and need not even choose whom.
+    An attacker with many peers eventually holds all links of some honest peer, without targeting it.
   defence: |
-    Neighbours are drawn among everybody, and there are several. Each one more makes an eclipse less probable by about the
-    attacker's share of all peers.
-  # Not that somebody is eclipsed: seeds that are chosen by their outcome have a greater mean than all.
+    Each peer has several random neighbours. Each extra one multiplies the probability of an eclipse by about the
+    attacker's share of peers.
+  # Do not require an eclipse here: selecting seeds by their outcome would bias the mean.
   happened:
     - {id: the-attacker-is-a-neighbour, metric: peers.exposed, over: every, at_least: 0.4}
   resisted:
@@ -41,7 +41,7 @@ workload:
 variants:
   - {name: four-neighbours}
   - {name: two-neighbours, set: {network.overlay.degree: 2}}
-  # Whoever chooses the neighbours of a few has eclipsed those.
+  # An attacker that chooses its victims' neighbours eclipses them.
   - name: chosen-neighbours
     set:
       workload.eclipse:

@@ -1,20 +1,20 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: a17-eclipse
-title: A provider who hears nobody but the attacker
+title: An eclipsed provider
 description: |
-  A consumer has locked the same funds twice, and the proof of it goes round. One provider never hears of it: all of its
-  neighbours are the attacker's, who pass nothing on. A minute later the consumer asks this provider for a small lock, which
-  one of its two chains could pay.
+  A consumer has double-spent, and the proof is spreading. One provider never receives it, because all its neighbours
+  belong to the attacker and forward nothing. A minute later the consumer asks it for a small lock, which one of its two
+  chains could pay.
 replications: 100
 duration: 100 s
 attack:
   id: A17
   retired: >-
-    Nobody asks witnesses what it has not heard itself. The same plan against version 2 is S26.
-  attacker: one consumer, and six peers who are all that a provider is connected to
+    Protocol v2 does not rely on witnesses for missed gossip; see attack S26.
+  attacker: one consumer, and all six neighbours of a provider
   idea: |
-    Who hears only what the attacker wants him to hear takes a proved liar for an honest consumer, and serves him.
+    An eclipsed provider takes a proven double spender for an honest consumer, and serves it.
   defence: |
     A provider's witnesses are drawn among peers whom its chain has recorded long ago, not among its neighbours. They have
     neighbours of their own, know the proof, and refuse. To deceive the provider the attacker has to eclipse a quorum of

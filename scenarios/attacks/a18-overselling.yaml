@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: overselling
-title: A machine sold several times over
+title: Overselling a computer's capacity
 description: |
-  Sellers who sell more than their machines can do, by a quarter up to four times. Consumers cannot tell; one sale in ten is
-  inspected.
+  Sellers sell 1.25 to 4 times their capacity. Consumers cannot detect this; one sale in ten is inspected.
 replications: 100
 economy:
   type: society
@@ -22,13 +21,13 @@ variants:
 attack:
   id: A18
   retired: >-
-    Nodes inspect nothing and refund nothing: whoever is served badly leaves, and has paid by the second.
-  attacker: eight sellers with machines that are sold 1.25 to 4 times
+    Protocol v2 has no inspections or refunds: a consumer pays by the second and leaves if service is bad.
+  attacker: eight sellers that sell 1.25 to 4 times their capacity
   idea: |
-    Who inspects one sale in ten misses nine, and a quarter less passes for a slow machine.
+    Nine of ten sales are not inspected, and a shortfall of a quarter looks like a slow computer.
   defence: |
-    The sale that is inspected stands for those that are not: what is missing is paid back ten times. Then nobody gains on
-    average by selling more than there is, whatever the part. The loss of trust alone is not enough.
+    A shortfall found by inspection is refunded tenfold, to cover the uninspected sales. No degree of overselling then
+    pays on average. The loss of trust alone is not enough.
   happened:
     - {id: more-is-sold-than-there-is, metric: detection.hostile, over: every, at_least: 8}
   resisted:

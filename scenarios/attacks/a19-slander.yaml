@@ -3,8 +3,8 @@ schema_version: 1
 name: slander
 title: Thirty accusers against one provider
 description: |
-  Attackers with 1, 3, 10 and 30 names buy a little from one honest provider each under every name and accuse it of bad work,
-  four times a year. What counts is how much more of its trust a victim of thirty loses than a victim of one.
+  Attackers have 1, 3, 10 or 30 identities. Four times a year, each identity buys a little from the attacker's victim
+  and accuses it of bad work. The scenario compares the trust lost to thirty accusers with that lost to one.
 replications: 30
 economy:
   type: society
@@ -21,12 +21,12 @@ variants:
 attack:
   id: A19
   retired: >-
-    Accusations are not read by nodes, see S14.
-  attacker: eight attackers with up to 30 names each, hardly trusted
+    Protocol v2 ignores accusations; see attack S14.
+  attacker: eight attackers with up to 30 low-trust identities each
   idea: |
-    If words add up, it takes but enough speakers to ruin anybody.
+    If accusations add up, enough accusers can ruin any provider.
   defence: |
-    Of all accusations the weightiest counts alone, so that many accusers do as much harm as the most trusted of them.
+    Only the strongest accusation counts, so many accusers do no more harm than the most trusted one.
   happened:
     - {id: accusations-are-heard, metric: accusations.accepted, over: every, at_least: 40}
   resisted:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 1
 name: moving-policy
-title: Wealth, hoards and decay that are to move policy
+title: Manipulating policy through wealth, hoarding and degradation
 description: |
-  Three whales who trade as much as they can, four sellers who never spend, and one whose work gets worse day by day each drive
-  a number that the controller of the economy watches. Every society is run again without a controller, with the same luck: what
-  policy changes is the difference, even if it is none.
+  Three whales that trade as much as they can, four sellers that never spend, and one whose quality declines daily each
+  drive an indicator that the policy controller watches. Each society also runs without the controller, with the same
+  random numbers; the difference is the effect of policy.
 replications: 30
 economy:
   type: society
@@ -26,14 +26,14 @@ variants:
 attack:
   id: A20
   retired: >-
-    Nodes have no policy that could be moved: prices are what providers ask.
+    Live nodes do not run this controller, and providers set their own prices.
   attacker: one to four sellers who do a third of all work or more
   idea: |
-    A controller that answers a number for as long as it is off moves its levers without end, and with them what everybody is
-    paid.
+    A controller that reacts for as long as an indicator is off target changes its parameters, and everyone's pay,
+    without bound.
   defence: |
-    Every lever has bounds, steps are small and put to a vote, and the levers act the way they are meant to, so that the number
-    comes back. The published controller has neither.
+    Every parameter is bounded, changes are small and voted on, and each acts in the intended direction, so the
+    indicator recovers. The prototype's controller lacks these safeguards.
   happened:
     - {id: attackers-weigh, metric: trades.attackers, over: every, at_least: 0.2}
   resisted:

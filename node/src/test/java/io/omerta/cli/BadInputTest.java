@@ -244,8 +244,8 @@ class BadInputTest {
             traces.json            | replay | {"schema_version":1 | traces.json is damaged: it is not JSON, or truncated; run the scenario again
             traces.json            | diff   | []                  | traces.json has schema version none; this program reads 1
             traces.json            | replay | {"schema_version":1,"traces":[{}]} | traces.json is damaged: the field "variant" is missing; run the scenario again
-            result.json            | report | {                   | result.json:1:2: cannot be parsed: Unexpected end-of-input: expected close marker for Object; run the scenario again to write the file anew
-            result.json            | report | {"a":1}             | result.json: schema_version is missing, so this is not the result of a run; run the scenario again to write the file anew
+            result.json            | report | {                   | result.json:1:2: cannot be parsed: Unexpected end-of-input: expected close marker for Object; run the scenario again to recreate the file
+            result.json            | report | {"a":1}             | result.json: schema_version is missing, so this is not the result of a run; run the scenario again to recreate the file
             scenario.resolved.yaml | replay | garbage: 1          | scenario.resolved.yaml:1:1: error: unknown key "garbage" in the scenario
             """)
     void aDamagedRunIsNamed(String name, String command, String text, String expected) {

@@ -163,7 +163,7 @@ class AttackSuiteTest {
     void aScenarioWithoutAttackIsRefused() {
         SmallScenario.write(attacks, "one.yaml", SmallScenario.GOSSIP);
 
-        assertRefused("one.yaml carries out no attack");
+        assertRefused("one.yaml defines no attack");
     }
 
     @Test
@@ -227,7 +227,7 @@ class AttackSuiteTest {
         write("one.yaml", "Silence", 8, "A1");
         Path baseline = SmallScenario.write(folder, "other.json", new AttackRecord("unknown", List.of()).text());
 
-        assertRefused("is of other attacks", "--baseline", baseline.toString());
+        assertRefused("covers other attacks", "--baseline", baseline.toString());
     }
 
     private void write(String file, String title, int fanout, String id) {

@@ -46,7 +46,7 @@ public final class JUnitXml {
         return new Verdict(
                 "completion",
                 "always",
-                "every replication comes to its end",
+                "every replication completes",
                 complete ? Outcome.HELD : Outcome.INCONCLUSIVE,
                 complete ? "" : "interrupted",
                 "",

@@ -20,9 +20,9 @@ public final class Sarif {
     /** What a verdict of each kind says. */
     private static final Map<String, String> HELP = Map.of(
             "always",
-            "This must hold in every replication; one in which it does not violates it.",
+            "This must hold in every replication.",
             "sometimes",
-            "This must come about in at least one replication.",
+            "This must occur in at least one replication.",
             "stat",
             "This is a statement about the mean, the interval or the share of all replications.");
 

@@ -16,8 +16,8 @@ public final class ResultFile {
     private static final VersionedJson<Content> FORMAT = new VersionedJson<>(
             Content.class,
             "the result of a run",
-            "a run directory that a complete run has written holds one",
-            "run the scenario again to write the file anew");
+            "every completed run writes one to its folder",
+            "run the scenario again to recreate the file");
 
     private static final String HIGHLIGHTS = "highlights";
     private static final String ANSWER = "answer";

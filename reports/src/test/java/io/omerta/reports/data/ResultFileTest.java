@@ -73,8 +73,7 @@ final class ResultFileTest {
     void missingFileIsNamed() {
         Path file = directory.resolve("absent.json");
         IllegalArgumentException error = assertThrows(IllegalArgumentException.class, () -> ResultFile.read(file));
-        assertEquals(
-                file + ": no such file; a run directory that a complete run has written holds one", error.getMessage());
+        assertEquals(file + ": no such file; every completed run writes one to its folder", error.getMessage());
     }
 
     @Test

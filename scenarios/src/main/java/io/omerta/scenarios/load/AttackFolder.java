@@ -126,8 +126,8 @@ public final class AttackFolder {
         Scenario scenario = ScenarioLoader.load(file, overrides);
         if (scenario.attack() == null) {
             throw new InvalidInputException(
-                    file + " carries out no attack, and the folder is run as a suite of them; give"
-                            + " it an \"attack\" (omerta explain attack), or move it away");
+                    file + " defines no attack, but its folder is run as an attack suite; add an \"attack\" (omerta"
+                            + " explain attack), or move the file");
         }
         return new Entry(file, scenario, scenario.attack());
     }
@@ -161,7 +161,7 @@ public final class AttackFolder {
         InputFile first = entries.get(0).scenario().inputs().get(0);
         return new Suite(
                 ScenarioLoader.nameOf(name == null ? "attacks" : name.toString()),
-                "Attacks and what stops them",
+                "Attacks and defences",
                 "",
                 entries.stream().map(Entry::file).toList(),
                 listed.toString(),

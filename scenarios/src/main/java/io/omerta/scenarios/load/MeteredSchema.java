@@ -47,7 +47,7 @@ final class MeteredSchema {
             "lock_duration",
             QuantitySchema.durationAtLeast(1_000_000_000),
             "2 h",
-            "From the start of a lock until its provider serves no longer; at most a day.");
+            "Time from the start of a lock to the end of service; at most a day.");
     private static final Key<Long> GRACE = Key.withDefault(
             "grace",
             new QuantitySchema(Dimension.DURATION, 0, MoneyTerms.GRACE_DAYS_MAX * VirtualTime.DAY, false),
@@ -98,7 +98,7 @@ final class MeteredSchema {
                     "an absence",
                     List.of(METERS, AFTER, LIMIT),
                     fields -> new Absence(fields.get(METERS), fields.get(AFTER), fields.get(LIMIT))),
-            "they stay",
+            "consumers stay online",
             "Whether consumers go offline while their VMs run, and who signs for them. The session ends as usual.");
     private static final Key<Long> FROM = Key.withDefault(
             "from",
@@ -127,13 +127,12 @@ final class MeteredSchema {
                     List.of(BOOT, BOOT_FAILURES, BREAKS_AFTER),
                     fields -> new Machines(
                             fields.get(BOOT), fields.get(BOOT_FAILURES), orZero(fields.find(BREAKS_AFTER)))),
-            "they serve at once, and never fail",
+            "VMs start at once and never fail",
             "Life cycle of rented VMs. A VM is also lost when its host crashes.");
 
     private static final Key<String> JOB_CONSUMER =
             Key.required("consumer", TextSchema.reference(Names.Kind.NODE, "node_0"), "The node that runs the job.");
-    private static final Key<Long> TASKS =
-            Key.required("tasks", new IntegerSchema(1, 1_000_000), "How many tasks it has.");
+    private static final Key<Long> TASKS = Key.required("tasks", new IntegerSchema(1, 1_000_000), "Number of tasks.");
     private static final Key<Long> WORK =
             Key.required("work", QuantitySchema.durationAtLeast(1), "How long a task takes on a VM.");
     private static final Key<Long> AT_ONCE =
@@ -160,14 +159,14 @@ final class MeteredSchema {
                             fields.get(AT_ONCE).intValue(),
                             orZero(fields.find(CHECKPOINT)),
                             fields.get(SAVING))),
-            "nobody has one",
+            "no batch job",
             "A batch job: one consumer runs many tasks, one at a time on each rented VM. The run ends when all"
                     + " are done and paid for.");
 
     static final Key<Metered> METERED = Key.withDefault(
             "metered",
             ObjectSchema.of(
-                            "what is metered",
+                            "protocol v2 settings",
                             List.of(
                                     DEALT,
                                     STRANGERS,

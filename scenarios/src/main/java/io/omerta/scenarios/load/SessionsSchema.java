@@ -65,8 +65,8 @@ final class SessionsSchema {
             "communities",
             new ListSchema<>("groups of nodes", SelectorSchema.NODES, 0, 100),
             "[]",
-            "Groups of nodes that have recorded nobody of another group, so that their cabals have no witness in"
-                    + " common. A node in no group may have met anybody.");
+            "Groups of nodes that know no member of another group, so their cabals share no witness. A"
+                    + " node in no group may know any node.");
     private static final Key<Long> SHUFFLED = Key.withDefault(
             "shuffled_up_to",
             new IntegerSchema(0, NodePopulation.MOST_NODES),
@@ -87,10 +87,10 @@ final class SessionsSchema {
                             fields.get(COMMUNITIES),
                             fields.get(SHUFFLED).intValue())),
             "{}",
-            "Who may do what; a node may have all roles.");
+            "The roles of nodes; a node may have all of them.");
 
-    private static final Key<Long> BALANCE = Key.withDefault(
-            "balance", QuantitySchema.moneyAtLeast(0), "100 cr", "What every node owns when the run begins.");
+    private static final Key<Long> BALANCE =
+            Key.withDefault("balance", QuantitySchema.moneyAtLeast(0), "100 cr", "Initial balance of each node.");
     private static final Key<Long> AGE = Key.withDefault(
             "age",
             new QuantitySchema(Dimension.DURATION, THREE_HOURS_NANOS, OLDEST_NANOS, false),
@@ -112,9 +112,9 @@ final class SessionsSchema {
             "interval",
             QuantitySchema.durationAtLeast(1),
             "1 s",
-            "Mean time between two such sessions, of all nodes together.");
-    private static final Key<Long> AMOUNT =
-            Key.withDefault("amount", QuantitySchema.moneyAtLeast(1), "10 cr", "What is locked for each of them.");
+            "Mean time between generated sessions, network-wide.");
+    private static final Key<Long> AMOUNT = Key.withDefault(
+            "amount", QuantitySchema.moneyAtLeast(1), "10 cr", "Amount locked for each generated session.");
     private static final Key<Long> HOURLY_RATE =
             Key.withDefault("hourly_rate", QuantitySchema.moneyAtLeast(1), "1 cr", "Price of a VM per hour.");
 
@@ -124,8 +124,8 @@ final class SessionsSchema {
             Key.required("consumer", TextSchema.reference(Names.Kind.NODE, "node_0"), "The node that locks its funds.");
     private static final Key<String> PROVIDER =
             Key.required("provider", TextSchema.reference(Names.Kind.NODE, "node_1"), "The provider.");
-    private static final Key<Long> LOCK_AMOUNT =
-            Key.required("amount", QuantitySchema.moneyAtLeast(1), "How much, affordable or not.");
+    private static final Key<Long> LOCK_AMOUNT = Key.required(
+            "amount", QuantitySchema.moneyAtLeast(1), "Amount to lock, whether or not the consumer has it.");
     private static final Key<List<Lock>> LOCKS = Key.withDefault(
             "locks",
             new ListSchema<>(
@@ -163,7 +163,7 @@ final class SessionsSchema {
             "parameters",
             ProtocolParameters.SCHEMA,
             "as in the protocol files",
-            "Other values for parameters of the transactions, by name.");
+            "Overrides for transaction parameters, by name.");
     private static final Key<ProtocolChanges.Changed> CHANGES = Key.optional(
             "changes",
             ProtocolChanges.SCHEMA,
@@ -180,7 +180,7 @@ final class SessionsSchema {
     private static final Key<ProtocolChanges.Changed> FAULTY_CHANGES = Key.optional(
             "changes",
             ProtocolChanges.SCHEMA,
-            "they run the protocol files that everybody runs",
+            "the same protocol files as other nodes",
             "Text replacements in the built-in protocol files that these nodes run.");
 
     private static final Key<Long> INVENTED_SESSIONS = Key.withDefault(
@@ -234,16 +234,16 @@ final class SessionsSchema {
     private static final Key<List<Tampering>> WAYS = Key.required(
             "ways",
             new ListSchema<>("ways", ChoiceSchema.of(Tampering.class), 1, 100),
-            "What is done with messages that others have sent: they are sent again as they were (replay), to others"
-                    + " (redirect), with a new number (renumber) or as of another session (transplant), changed in one bit"
-                    + " (alter), cut off (truncate), with bytes behind them (extend); or bytes are sent that nobody sent"
-                    + " (noise). A way that is named twice is taken twice as often.");
+            "How captured messages are resent: unchanged (replay), to other nodes (redirect), with a new"
+                    + " number (renumber), in another session (transplant), with a flipped bit (alter), shortened"
+                    + " (truncate) or with extra bytes (extend). noise sends random bytes. Listing one twice"
+                    + " doubles its weight.");
     private static final Key<Double> SHARE = Key.withDefault(
             "share", ProbabilitySchema.share(), "0.2", "Share of messages that also get a tampered copy.");
     private static final Key<NetworkAttacker.Plan> WIRE = Key.optional(
             "wire",
             ObjectSchema.of(
-                    "an attacker on the wire",
+                    "a network attacker",
                     List.of(WAYS, SHARE),
                     fields -> new NetworkAttacker.Plan(fields.get(WAYS), fields.get(SHARE))),
             "nobody",
@@ -258,9 +258,9 @@ final class SessionsSchema {
                     + " False is a control: then it refuses the new one.");
 
     private static final Key<NodeSelector> VICTIMS =
-            Key.required("victims", SelectorSchema.NODES, "Peers that have no other neighbours.");
+            Key.required("victims", SelectorSchema.NODES, "The eclipsed peers.");
     private static final Key<NodeSelector> BY =
-            Key.required("by", SelectorSchema.NODES, "The neighbours that they have; victims are left out.");
+            Key.required("by", SelectorSchema.NODES, "Their only neighbours; victims are excluded.");
     private static final Key<SessionsSpec.Eclipse> ECLIPSE = Key.optional(
             "eclipse",
             ObjectSchema.of(
@@ -268,8 +268,8 @@ final class SessionsSchema {
                     List.of(VICTIMS, BY),
                     fields -> new SessionsSpec.Eclipse(fields.get(VICTIMS), fields.get(BY))),
             "nobody",
-            "Peers whose table of neighbours an adversary has filled, in place of their links in the overlay. For"
-                    + " peers that learn by gossip; what the adversary's nodes do is said elsewhere.");
+            "An eclipse attack, which replaces the victims' overlay links. It applies to peers that"
+                    + " learn by gossip; configure the attackers' behaviour separately.");
 
     private static final Key<SessionsSpec.Knowledge> KNOWLEDGE = Key.withDefault(
             "knowledge",
@@ -284,8 +284,7 @@ final class SessionsSchema {
             "delivery",
             ChoiceSchema.of(SessionsSpec.Delivery.class),
             "once",
-            "Whether a message that the network loses is lost (once), or sent again until it has arrived, for a"
-                    + " minute, as live nodes do (repeated).");
+            "Whether a message is sent once, or retransmitted for up to a minute as on live nodes (repeated).");
     private static final Key<Double> PER_DAY = Key.withDefault(
             "per_day",
             new NumberSchema(new Range(0, true, 100, true)),
@@ -293,13 +292,12 @@ final class SessionsSchema {
             "Sessions that each consumer begins on a day, on average: drawn at midnight, and settled by the next. For"
                     + " runs of months and years, with \"knowledge: current\".");
     private static final Key<Long> DAYS =
-            Key.withDefault("days", new IntegerSchema(1, 36_500), "30", "On how many days there are such sessions.");
+            Key.withDefault("days", new IntegerSchema(1, 36_500), "30", "Number of days with such sessions.");
     private static final Key<Boolean> DAILY_MODEL = Key.withDefault(
             "daily_model",
             new BooleanSchema(),
             "false",
-            "Whether the daily model of the economy lives through the same daily sessions by the same rules, to"
-                    + " compare what comes of them.");
+            "Whether the daily economic model also runs the same sessions under the same rules, for comparison.");
 
     static final UnionSchema.Kind<SessionsSpec> KIND = new UnionSchema.Kind<>(
             "sessions",
@@ -353,10 +351,7 @@ final class SessionsSchema {
         if ((knowledge == SessionsSpec.Knowledge.OWN || knowledge == SessionsSpec.Knowledge.GOSSIP)
                 && reach != null
                 && reach != Reach.SETTLEMENT) {
-            fields.problem(
-                    REACH,
-                    "full nodes complete every session",
-                    "leave \"until\" out, or learn from the scenario by \"knowledge: given\"");
+            fields.problem(REACH, "full nodes complete every session", "remove \"until\", or set \"knowledge: given\"");
         }
     }
 

@@ -142,7 +142,7 @@ final class AttackJudgement {
                         "always",
                         claim.id() + " holds",
                         Outcome.INCONCLUSIVE,
-                        "the run had no case of it to judge",
+                        "the run had no case to check",
                         "",
                         ""));
     }

@@ -44,7 +44,7 @@ final class DailyTwin implements Script {
     private enum Measure {
         PAID("paid", "paid to providers", "cr", SessionEconomy::paid, Society::earned),
         BURNT("burnt", "burnt", "cr", SessionEconomy::burnt, Society::burnt),
-        SUPPLY("supply", "credits that there are", "cr", SessionEconomy::supply, Society::supply),
+        SUPPLY("supply", "money supply", "cr", SessionEconomy::supply, Society::supply),
         TRUST("trust", "mean trust of providers", "", SessionEconomy::meanTrust, DailyTwin::meanTrust);
 
         private final String id;

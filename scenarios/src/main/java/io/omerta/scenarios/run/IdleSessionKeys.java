@@ -62,7 +62,7 @@ final class IdleSessionKeys {
             }
         }
         if (spec.isMetered() && spec.reach() == SessionsSpec.Reach.ATTESTATION) {
-            idle.add(sentence("until attestation", "peers of version 2 pay for what they have used"));
+            idle.add(sentence("until attestation", "in protocol v2, consumers pay for what they use"));
         }
         if (!spec.isMetered() && spec.metered().job() != null) {
             idle.add("no task of workload.metered.job gets done: it needs " + otherVersion(spec));
@@ -132,15 +132,15 @@ final class IdleSessionKeys {
         for (int i = 0; i < faults.size(); i++) {
             if (faults.get(i).loseDurableState()) {
                 idle.add("no property is checked for the nodes of faults[" + i
-                        + "] once they have lost their disks: such a node may"
-                        + " sign against what it has forgotten, and is no honest peer");
+                        + "] once they have lost their disks: such a node may contradict its earlier signatures, so it"
+                        + " does not count as honest");
             }
         }
     }
 
     private static String otherVersion(SessionsSpec spec) {
         int other = spec.isMetered() ? 1 : 2;
-        return "version " + other + " of the protocol (\"version: " + other + "\")";
+        return "protocol v" + other + " (\"version: " + other + "\")";
     }
 
     private static String sentence(String key, String reason) {

@@ -53,10 +53,10 @@ final class AttackMeasures {
                 ? List.of()
                 : List.of(new Table(
                         "measures",
-                        "What attacks bring and how soon they are found",
-                        "What the attacker gains beyond honest use of the same machines, and the time until the attack is proved"
-                                + " or noticed: means over replications, and half the width of the confidence interval. What"
-                                + " was never observed is left out.",
+                        "Attack returns and detection times",
+                        "The attacker's gain over honest use of the same computers, and the time until the attack is"
+                                + " proved or detected: means over replications ± the half-width of the confidence interval."
+                                + " Unobserved values are omitted.",
                         List.of("attack", "variant", Measure.RETURN, Measure.DETECTION, "other"),
                         rows));
     }
@@ -94,7 +94,7 @@ final class AttackMeasures {
     private static Chart returns(String unit, List<Named> measures) {
         return new Chart.Bars(
                 id(Measure.RETURN, unit),
-                "What attackers gain",
+                "Attacker's return",
                 "Mean return of the attacker over replications with its confidence interval; below zero the attack does not"
                         + " pay.",
                 "attack",
@@ -116,8 +116,8 @@ final class AttackMeasures {
         return new Chart.Boxes(
                 id(Measure.DETECTION, unit),
                 "Time until an attack is proved" + (unit.isEmpty() ? "" : ", " + unit),
-                "Over replications: from least to most, the box from the first quartile to the third. Below zero an attack was proved"
-                        + " before it had succeeded.",
+                "Whiskers: minimum and maximum over replications; box: quartiles. A negative time means that"
+                        + " the attack was proved before it succeeded.",
                 "attack",
                 Axis.linear("time", unit),
                 measures.stream().map(Named::label).toList(),

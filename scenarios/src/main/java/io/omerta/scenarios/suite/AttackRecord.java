@@ -25,8 +25,8 @@ public record AttackRecord(int schemaVersion, String commit, List<AttackResult> 
     private static final VersionedJson<AttackRecord> FORMAT = new VersionedJson<>(
             AttackRecord.class,
             "the record of a suite of attacks",
-            "the results of a suite of attacks hold one",
-            "make a baseline anew with: omerta suite scenarios/attacks");
+            "every attack suite writes one to its results folder",
+            "create a new baseline with: omerta suite scenarios/attacks");
 
     public AttackRecord {
         attacks = List.copyOf(attacks);

@@ -232,8 +232,8 @@ public record AttackResult(
                 + switch (trial.outcome()) {
                     case HELD -> "it succeeds"
                             + (trial.seeds() == 0 ? "" : " in " + trial.succeeded() + " of " + trial.seeds());
-                    case VIOLATED -> "it is resisted all the same";
-                    case INCONCLUSIVE -> "it is undecided";
+                    case VIOLATED -> "it is still resisted";
+                    case INCONCLUSIVE -> "it is inconclusive";
                 };
     }
 }

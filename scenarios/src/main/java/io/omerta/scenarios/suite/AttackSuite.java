@@ -124,7 +124,7 @@ public final class AttackSuite {
     private static String answer(List<AttackResult> results) {
         List<String> parts = new ArrayList<>();
         parts.add(named(results, Outcome.HELD).size() + " of " + results.size()
-                + " attacks came out as they should: resisted with all defences on, and successful without");
+                + " attacks had the expected outcome: resisted with all defences on, and successful without");
         List<String> violated = named(results, Outcome.VIOLATED);
         if (!violated.isEmpty()) {
             parts.add("not " + String.join(", ", violated));
@@ -154,16 +154,16 @@ public final class AttackSuite {
 
     /** Many bounds that hold with 95 % each do not hold with 95 % together, and the reader has to know. */
     private static String introduction(int claims) {
-        return "Each attack was carried out with all defences on, where it must be resisted, and with a defence off, where it"
-                + " must succeed. An attack that did not take place is inconclusive."
-                + "\n\nA bound such as \"below 2.95 % at 95 %\" says how often an attack may still succeed that never did in"
-                + " the seeds that were run; it never says that there is no way."
+        return "Each attack was carried out with all defences on, where it must be resisted, and with a"
+                + " defence off, where it must succeed. An attack that did not take place is"
+                + " inconclusive.\n\nA bound such as \"below 2.95 % at 95 %\" limits the success probability"
+                + " of an attack that failed in every seed. It does not prove that the attack is impossible."
                 + (claims < 2
                         ? ""
-                        : " Each bound holds with its level by itself. Here " + claims
-                                + " statements were to be resisted, and one may well be wrong. The column \"all at once\" gives"
-                                + " wider bounds, which hold for all " + claims
-                                + " together with that level (Bonferroni's correction).");
+                        : " Each bound has its confidence level on its own, so among " + claims
+                                + " statements one may well be wrong. The column \"all at once\" gives wider bounds that hold for all "
+                                + claims
+                                + " together (Bonferroni correction).");
     }
 
     private static Table attacks(List<Attacked> attacks, Path directory) {
@@ -171,8 +171,7 @@ public final class AttackSuite {
         return new Table(
                 TABLE,
                 "Attacks",
-                "The result of the variant with all defences on in which the attack went furthest, then those with a"
-                        + " defence off.",
+                "The worst result among the defended variants, then the results of the controls.",
                 List.of("attack", "level", "outcome", "result", "all at once", "seconds", "report"),
                 attacks.stream().map(attack -> row(attack, claims, directory)).toList());
     }

@@ -68,7 +68,7 @@ public final class BaselineComparison {
     public static void requireCommon(Path baseline, AttackRecord record, List<String> keys) {
         List<String> known = record.attacks().stream().map(AttackResult::key).toList();
         if (keys.stream().noneMatch(known::contains)) {
-            throw new InvalidInputException(baseline + " is of other attacks (" + String.join(", ", known) + ") than "
+            throw new InvalidInputException(baseline + " covers other attacks (" + String.join(", ", known) + ") than "
                     + String.join(", ", keys) + "; there is nothing to compare");
         }
     }
@@ -85,7 +85,7 @@ public final class BaselineComparison {
         for (AttackResult attack : now) {
             AttackResult was = earlier.get(attack.key());
             if (was == null) {
-                comparison.add(attack, "", "attack", "not there", AttackSuite.words(attack.outcome()));
+                comparison.add(attack, "", "attack", "absent", AttackSuite.words(attack.outcome()));
             } else {
                 comparison.compare(was, attack);
             }
@@ -165,8 +165,8 @@ public final class BaselineComparison {
                         "changes",
                         "What changed",
                         changes.isEmpty()
-                                ? "Nothing differs from " + baseline + " by more than chance explains."
-                                : "What differs from " + baseline + " by more than chance explains.",
+                                ? "No significant differences from " + baseline + "."
+                                : "Significant differences from " + baseline + ".",
                         List.of("attack", "variant", "what", "before", "now", "kind"),
                         changes.stream().map(Change::row).toList()));
     }

@@ -40,7 +40,7 @@ final class DefenceMatrix {
                 ? List.of()
                 : List.of(new Table(
                         "defences",
-                        "What each defence is good for",
+                        "Attacks stopped by each defence",
                         "Attacks that succeed when it is off, alone or together with others.",
                         List.of("defence", "succeeds without it"),
                         rows));
@@ -64,8 +64,8 @@ final class DefenceMatrix {
         return List.of(new Chart.HeatMap(
                 "defences",
                 "How often attacks succeed without a defence",
-                "Share of the seeds in which an attack succeeds, in per cent; 100 or 0 where what is claimed is about means."
-                        + " A dash was not tried, or is undecided.",
+                "Percentage of seeds in which an attack succeeds; 100 or 0 for claims about means. A dash"
+                        + " means untested or inconclusive.",
                 "off",
                 "attack",
                 "success",

@@ -72,8 +72,8 @@ public final class SuiteReport {
             tables.add(new Table(
                     FigureChecks.TABLE,
                     "All published figures",
-                    "Each published value of every scenario beside the mean over replications with half the width of its"
-                            + " confidence interval, and whether it comes out as the scenario expects.",
+                    "Each published value, the mean over replications ± the half-width of its confidence"
+                            + " interval, and whether the outcome is as the scenario expects.",
                     FIGURE_COLUMNS,
                     figures));
         }
@@ -110,7 +110,7 @@ public final class SuiteReport {
             parts.add(violated + (figures.isEmpty() ? " violated a property" : " did not"));
         }
         if (undecided > 0) {
-            parts.add("of " + undecided + " too little was seen to say");
+            parts.add("for " + undecided + " there were too few observations");
         }
         return Sentence.of(parts);
     }

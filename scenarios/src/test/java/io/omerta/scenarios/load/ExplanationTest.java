@@ -32,7 +32,7 @@ class ExplanationTest {
         assertEquals(
                 """
                 workload.gossip.fanout
-                  Peers that a node passes a rumour on to.
+                  Number of peers to which a node forwards a rumour.
                   type:    a whole number from 1 to 1000
                   default: 3
                   example: fanout: 1

@@ -111,8 +111,8 @@ class ScenarioErrorsTest {
                         "test.yaml:18:12: error: duplicate node id \"alice\""),
                 Arguments.of(
                         NETWORK + ", delay_law: {law: simblock-pareto}}\n",
-                        "test.yaml:3:50: error: the law simblock-pareto needs means above 5 ms; from japan to japan the"
-                                + " mean is 2.0 ms"),
+                        "test.yaml:3:50: error: the distribution simblock-pareto needs means above 5 ms; from japan"
+                                + " to japan the mean is 2.0 ms"),
                 Arguments.of(
                         NETWORK + ", overlay: {type: random-degree}}\n",
                         "test.yaml:3:48: error: preset omerta has no degree distribution"),

@@ -35,7 +35,7 @@ class EarlyEndsTest {
                     workload: {type: mining, blocks: 3}                                                | 1 ms  | 3 of 3 blocks
                     workload: {type: kademlia, lookups: 6}                                             | 1 ms  | 6 of 6 lookups
                     workload: {type: gossipsub, messages: 2, flood_publish: false}                     | 1 ms  | 2 of 2 messages
-                    workload: {type: payments, days: 1}                                                | 3 d   | the audit of the books after 5 d
+                    workload: {type: payments, days: 1}                                                | 3 d   | the audit of the ledgers after 5 d
                     economy: {type: society, script: normal-trade, days: 30}                           | 36 h  | 28 of 30 days
                     """)
     void aRunThatIsCutSaysWhatIsMissing(String subject, String duration, String missing) {

@@ -147,7 +147,7 @@ class IdleSettingsTest {
                 "workload.changes=[{transaction: '00', replace: 'SYNC_RETRY = 2 seconds', with: 'SYNC_RETRY = 3 seconds'}]";
         assertEquals(
                 List.of(
-                        "Warning: workload.changes of protocol/00_escrow_lock/transaction.omt has no effect: only version 1 of the protocol (\"version: 1\") runs that file"),
+                        "Warning: workload.changes of protocol/00_escrow_lock/transaction.omt has no effect: only protocol v1 (\"version: 1\") runs that file"),
                 IdleSettings.of(Runs.scenario(SESSIONS, change, "workload.version=2")));
         assertEquals(List.of(), IdleSettings.of(Runs.scenario(SESSIONS, change)));
         assertEquals(
@@ -159,13 +159,12 @@ class IdleSettingsTest {
     void aJobInVersion1AndAnAttestationInVersion2() {
         RunResult job = run(1, "workload.metered.job={consumer: node_0, tasks: 3, work: 10 s}");
         assertEquals(
-                List.of(
-                        "Warning: no task of workload.metered.job gets done: it needs version 2 of the protocol (\"version: 2\")"),
+                List.of("Warning: no task of workload.metered.job gets done: it needs protocol v2 (\"version: 2\")"),
                 warnings(job));
         RunResult attested = run(2, "workload.until=attestation");
         assertEquals(
                 List.of(
-                        "Warning: workload.until attestation has no effect: peers of version 2 pay for what they have used"),
+                        "Warning: workload.until attestation has no effect: in protocol v2, consumers pay for what they use"),
                 warnings(attested));
         assertEquals(trace(run(2)), trace(attested));
     }
@@ -234,14 +233,14 @@ class IdleSettingsTest {
         Scenario compared = Runs.scenario(
                 SESSIONS + "variants: [{name: old, set: {}}, {name: new, set: {workload.version: 2}}]\n",
                 "workload.metered.dealt=1 cr");
-        String warning = "workload.metered.dealt has no effect: only version 2 of the protocol (\"version: 2\") has it";
+        String warning = "workload.metered.dealt has no effect: only protocol v2 (\"version: 2\") has it";
         assertEquals(List.of("Warning: in old, " + warning), IdleSettings.of(compared));
     }
 
     @Test
     void aSweepSaysOnceWhatItsPointsWarnOf() {
         RunResult idle = run(1, "workload.metered.dealt=1 cr");
-        String warning = "workload.metered.dealt has no effect: only version 2 of the protocol (\"version: 2\") has it";
+        String warning = "workload.metered.dealt has no effect: only protocol v2 (\"version: 2\") has it";
         assertEquals(List.of("Warning: " + warning), Warnings.ofPoints(Map.of("a", idle, "b", idle)));
         assertEquals(List.of("Warning: in a, " + warning), Warnings.ofPoints(Map.of("a", idle, "b", run(1))));
         assertEquals(List.of("Warning: idle: " + warning), Warnings.named(idle));

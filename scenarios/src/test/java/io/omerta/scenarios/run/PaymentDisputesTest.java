@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** A violation of `payments` says who disagrees about what, and whether the guarantees cover that. */
 class PaymentDisputesTest {
-    private static final String LIMITS = "; limits of the guarantees that were met: ";
+    private static final String LIMITS = "; limits of the guarantees that were reached: ";
 
     /** The same money goes to node_0 and, 61 minutes later, to a name of the attacker. */
     private static final String RIVALS =

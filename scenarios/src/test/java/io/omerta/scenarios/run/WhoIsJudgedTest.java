@@ -87,7 +87,7 @@ final class WhoIsJudgedTest {
                 "faults=[{type: loss, at: 0 s, duration: 1 s, nodes: all, probability: 0.1}]",
                 "then={after: 2 min, sessions: 6}");
         assertOutcome(Outcome.INCONCLUSIVE, progress);
-        assertTrue(progress.measured().contains("laptops slept meanwhile"), progress::toString);
+        assertTrue(progress.measured().contains("laptops were suspended meanwhile"), progress::toString);
     }
 
     @Test

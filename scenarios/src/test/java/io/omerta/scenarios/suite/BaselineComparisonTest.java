@@ -63,7 +63,7 @@ class BaselineComparisonTest {
                 .lines()
                 .get(0);
 
-        assertTrue(line.contains("not there"), line);
+        assertTrue(line.contains("absent"), line);
     }
 
     @Test

@@ -116,7 +116,7 @@ final class FileOverlay implements OverlayRule {
                         "attributes",
                         attributes,
                         name -> Heading.of(name).shapesNetwork() || name.startsWith("column "),
-                        "an overlay only says who is linked: for delay, loss and bandwidth name the file as network.preset.topology");
+                        "an overlay defines only links: for delay, loss and bandwidth name the file as network.preset.topology");
             }
             int components = ExplicitGraph.build(links, nodes).components();
             if (components > 1) {

@@ -59,7 +59,7 @@ public final class OverlaySchema implements OverlayKinds {
     private static final List<Kind<? extends OverlayRule>> KINDS = List.of(
             kind(
                     "complete",
-                    "Everyone is everyone's neighbour.",
+                    "Every node is linked to every other.",
                     List.of(),
                     fields -> (preset, nodes) -> new OverlaySpec.Complete()),
             kind(
@@ -78,7 +78,11 @@ public final class OverlaySchema implements OverlayKinds {
                     "Watts and Strogatz (Nature, 1998): a ring of nearest neighbours, some links rewired.",
                     List.of(NEIGHBOURS, REWIRING),
                     fields -> (preset, nodes) -> smallWorld(fields, nodes)),
-            kind("explicit", "Links one by one.", List.of(LINKS), fields -> (preset, nodes) -> explicit(fields)),
+            kind(
+                    "explicit",
+                    "An explicit list of links.",
+                    List.of(LINKS),
+                    fields -> (preset, nodes) -> explicit(fields)),
             kind("file", "Links from a file.", FileOverlay.KEYS, FileOverlay::read));
 
     @Override

@@ -32,15 +32,15 @@ final class AttackMovesSchema {
             "times",
             new IntegerSchema(1, 10_000),
             "1",
-            "How many of them there are. In their texts, \"{n}\" stands for the number of each, from 1, and \"{n-1}\""
-                    + " for the one before, so that a lock can follow it.");
+            "Number of copies. In their names, \"{n}\" stands for the number of each, from 1, and"
+                    + " \"{n-1}\" for the one before, so that a lock can follow it.");
     private static final Key<Long> EVERY =
             Key.withDefault("every", QuantitySchema.durationAtLeast(0), "0 s", "Interval between repetitions.");
 
     private static final Key<String> NAME =
             Key.required("name", TextSchema.free("a name", "thief"), "Name of the identity in moves.");
     private static final Key<Long> MONEY =
-            Key.withDefault("money", QuantitySchema.moneyAtLeast(0), "0 cr", "What it owns when the run begins.");
+            Key.withDefault("money", QuantitySchema.moneyAtLeast(0), "0 cr", "Initial balance.");
     private static final Key<Long> DEALT = Key.withDefault(
             "dealt",
             QuantitySchema.moneyAtLeast(0),
@@ -61,11 +61,11 @@ final class AttackMovesSchema {
             "Attacker identities that have a history. Any other identity in a move is a free Sybil identity.");
 
     private static final Key<Long> AT =
-            Key.required("at", QuantitySchema.durationAtLeast(0), "When it is shown to the first honest peer.");
+            Key.required("at", QuantitySchema.durationAtLeast(0), "When the first honest peer receives it.");
     private static final Key<String> LOCK =
             Key.required("lock", TextSchema.free("a name", "first"), "Name of the lock in other moves.");
     private static final Key<String> BY =
-            Key.required("by", TextSchema.free("a name", "thief"), "Whose money it locks.");
+            Key.required("by", TextSchema.free("a name", "thief"), "The account that pays.");
     private static final Key<String> AFTER = Key.withDefault(
             "after",
             TextSchema.free("a name", "first"),
@@ -77,7 +77,7 @@ final class AttackMovesSchema {
             "The provider: a node or a Sybil identity. Several providers get conflicting locks, and learn of the"
                     + " others as late as gossip allows.");
     private static final Key<Long> AMOUNT =
-            Key.required("amount", QuantitySchema.moneyAtLeast(0), "How much it locks, whether that is there or not.");
+            Key.required("amount", QuantitySchema.moneyAtLeast(0), "Amount locked, whether or not the account has it.");
     private static final Key<Long> FOR = Key.withDefault(
             "for", QuantitySchema.durationAtLeast(1_000_000_000), "12 h", "How long its provider may serve.");
     private static final Key<Long> SIGNED_BEFORE = Key.withDefault(
@@ -91,10 +91,7 @@ final class AttackMovesSchema {
             "Five witnesses that must sign the account's next lock, or none. Nodes sign only one such lock; Sybil"
                     + " identities sign any.");
     private static final Key<Long> ALONE_AFTER = Key.withDefault(
-            "alone_after",
-            QuantitySchema.durationAtLeast(0),
-            "24 h",
-            "How long after its start the account signs alone again.");
+            "alone_after", QuantitySchema.durationAtLeast(0), "24 h", "Term of the witnesses, from the lock's start.");
     private static final Key<List<String>> TOLD = Key.withDefault(
             "told",
             new ListSchema<>("nodes", TextSchema.reference(Names.Kind.NODE, "node_0"), 0, 1_000),
@@ -105,12 +102,11 @@ final class AttackMovesSchema {
             "countersigned",
             new BooleanSchema(),
             "true",
-            "Whether it is shown with the signatures of the witnesses that it needs. Else a \"countersign\" may"
-                    + " follow.");
+            "Whether it is sent with the required witness signatures. Otherwise a \"countersign\" may follow.");
 
     private static final Key<String> OF_LOCK = Key.required("lock", TextSchema.free("a name", "first"), "Which lock.");
     private static final Key<Long> TOTAL =
-            Key.required("total", QuantitySchema.moneyAtLeast(0), "What the provider has earned according to it.");
+            Key.required("total", QuantitySchema.moneyAtLeast(0), "Total claimed for the provider.");
     private static final Key<Boolean> LAST = Key.withDefault(
             "last", new BooleanSchema(), "false", "Whether it is a closing, which the provider has signed too.");
 
@@ -147,7 +143,7 @@ final class AttackMovesSchema {
                                                     .checking(AttackMovesSchema::checkWitnesses)),
                                     new UnionSchema.Kind<>(
                                             "countersign",
-                                            "The witnesses sign a lock that was shown without them.",
+                                            "The witnesses sign a lock that was sent without their signatures.",
                                             ObjectSchema.of(
                                                     "a countersignature",
                                                     List.of(AT, TIMES, EVERY, OF_LOCK, TOLD),
@@ -159,7 +155,7 @@ final class AttackMovesSchema {
                                                                     fields.get(TOLD))))),
                                     new UnionSchema.Kind<>(
                                             "claim",
-                                            "A receipt or closing that a provider of the attacker shows.",
+                                            "A receipt or closing published by one of the attacker's providers.",
                                             ObjectSchema.of(
                                                     "a claim",
                                                     List.of(AT, TIMES, EVERY, OF_LOCK, TOTAL, LAST, TOLD),
@@ -186,8 +182,8 @@ final class AttackMovesSchema {
             "tries",
             new IntegerSchema(1, 100_000),
             "1",
-            "Budget of a search in each replication, that of \"omerta search\" with the method climbing: times and amounts are"
-                    + " changed, and locks drawn anew, in the very world that is attacked. The worst attack is carried out.");
+            "Budget of a hill-climbing search in each replication, which varies times, amounts and"
+                    + " random locks against the same network. The most damaging attack is run.");
 
     static final SchemaNode<Long> GRACE_PERIOD = QuantitySchema.durationAtLeast(0)
             .refine((nanos, node, reading) -> {
@@ -298,7 +294,7 @@ final class AttackMovesSchema {
                 .ifPresent(account -> fields.problem(
                         ACCOUNTS,
                         "two accounts are called \"" + account.name() + "\"",
-                        "rename one of them, or write \"{n}\" into a name that there are several of"));
+                        "rename one of them, or write \"{n}\" in the name of an account with copies"));
         List<AttackSpec.Move> moves = joined(listed);
         TreeSet<String> labels = new TreeSet<>();
         for (AttackSpec.Move move : moves) {
@@ -312,11 +308,11 @@ final class AttackMovesSchema {
                     : move instanceof AttackSpec.Claim claim ? claim.lock() : ((AttackSpec.Countersign) move).lock();
             if (!label.isEmpty() && !labels.contains(label)) {
                 fields.problem(
-                        MOVES, "no lock is called \"" + label + "\"", "those there are: " + String.join(", ", labels));
+                        MOVES, "no lock is called \"" + label + "\"", "known locks: " + String.join(", ", labels));
             }
         }
         if (fields.get(DRAWN) > 0 && accounts.isEmpty()) {
-            fields.problem(ACCOUNTS, "locks are drawn, but nobody has money", "add \"{name: thief, money: 100 cr}\"");
+            fields.problem(ACCOUNTS, "random locks need an account with money", "add \"{name: thief, money: 100 cr}\"");
         }
     }
 }

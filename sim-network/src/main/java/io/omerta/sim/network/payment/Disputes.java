@@ -64,7 +64,7 @@ final class Disputes {
             met.add("a partition delayed gossip for over half an hour");
         }
         if (isOnWord) {
-            met.add("the provider took the money on the word of others");
+            met.add("the provider relied on other nodes' confirmation");
         }
         for (Voice voice : voices) {
             sleep(voice).ifPresent(met::add);
@@ -72,7 +72,7 @@ final class Disputes {
                 met.add("fewer than four were online for the hour of a lock");
             }
         }
-        return met.isEmpty() ? "" : "; limits of the guarantees that were met: " + String.join("; ", met);
+        return met.isEmpty() ? "" : "; limits of the guarantees that were reached: " + String.join("; ", met);
     }
 
     /** Who has slept before a lock was settled may have missed it, or the money behind it. */

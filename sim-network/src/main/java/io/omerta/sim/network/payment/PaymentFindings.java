@@ -166,7 +166,7 @@ final class PaymentFindings {
 
     List<Observation> observations() {
         List<Observation> seen = new ArrayList<>();
-        seen.add(Observation.count("payments.locks", "locks that were shown to anybody", (double)
+        seen.add(Observation.count("payments.locks", "locks sent to any peer", (double)
                 (society.locks().size() + society.forgottenLocks())));
         seen.add(Observation.count(
                 "payments.counting", "locks confirmed by some honest peer", ifAudited(countingLocks)));
@@ -185,11 +185,11 @@ final class PaymentFindings {
                 "cr",
                 ifAudited(overspent() / MICROS)));
         seen.add(new Observation(
-                "payments.worst_loss", "the most that one provider was not paid", "cr", ifAudited(worstLoss / MICROS)));
+                "payments.worst_loss", "largest unpaid amount of one provider", "cr", ifAudited(worstLoss / MICROS)));
         seen.add(new Observation("payments.taken", "paid ahead to strangers who served nothing", "cr", taken / MICROS));
         seen.add(new Observation(
                 "payments.accepted",
-                "honest peers who take a provider's money a day later",
+                "honest peers that accept a provider's money a day later",
                 "%",
                 judged == 0 ? Double.NaN : 100.0 * accepted / judged));
         seen.add(new Observation(
@@ -213,7 +213,7 @@ final class PaymentFindings {
     List<Check> checks() {
         Check oneWord = new Check(
                 "one-word",
-                "no two honest peers vouch for two things that contradict each other",
+                "no two honest peers vouch for conflicting statements",
                 contradictions == 0,
                 contradictions == 0
                         ? "locks compared: " + compared

@@ -46,8 +46,8 @@ public final class PaymentsSchema implements WorkloadKinds {
             new IntegerSchema(1, 3_650),
             "3",
             "Days with purchases and attacks. Four more follow, in which ledgers settle.");
-    private static final Key<Long> BALANCE = Key.withDefault(
-            "balance", QuantitySchema.moneyAtLeast(0), "100 cr", "What every peer has when the run begins.");
+    private static final Key<Long> BALANCE =
+            Key.withDefault("balance", QuantitySchema.moneyAtLeast(0), "100 cr", "Initial balance of each peer.");
     private static final Key<Long> HOURLY_RATE =
             Key.withDefault("hourly_rate", QuantitySchema.moneyAtLeast(1), "2 cr", "Price of a VM per hour.");
     private static final Key<Long> ACQUAINTANCES = Key.withDefault(

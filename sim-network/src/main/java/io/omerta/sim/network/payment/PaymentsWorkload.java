@@ -372,7 +372,7 @@ public final class PaymentsWorkload implements ReplicationModel {
 
     @Override
     public String undone() {
-        return finished ? "" : "the audit of the books after " + endSeconds / DAY + " d";
+        return finished ? "" : "the audit of the ledgers after " + endSeconds / DAY + " d";
     }
 
     @Override

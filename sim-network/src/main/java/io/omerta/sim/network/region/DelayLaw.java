@@ -126,8 +126,9 @@ public interface DelayLaw {
         public Law ofMean(double mean) {
             var measured = new io.omerta.sim.random.law.Empirical(relativeQuantiles);
             if (!(measured.quantile(0) > 0)) {
-                throw new IllegalArgumentException("the quantiles of an empirical delay law must be positive, but the"
-                        + " first is " + measured.quantile(0));
+                throw new IllegalArgumentException(
+                        "the quantiles of an empirical delay distribution must be positive, but the first is "
+                                + measured.quantile(0));
             }
             return measured.scaledToMean(mean);
         }

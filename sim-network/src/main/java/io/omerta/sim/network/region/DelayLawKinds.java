@@ -26,7 +26,7 @@ public interface DelayLawKinds extends Extension<DelayLaw> {
                     .filter(own -> own.meansAboveMillis() > 0 && least <= own.meansAboveMillis())
                     .forEach(own -> reading.problem(
                             span,
-                            "the law " + own.name() + " needs means above " + shown(own.meansAboveMillis())
+                            "the distribution " + own.name() + " needs means above " + shown(own.meansAboveMillis())
                                     + " ms; the shortest path takes " + shown(least) + " ms",
                             "use pareto, lognormal, constant or empirical"));
             return;
@@ -38,7 +38,7 @@ public interface DelayLawKinds extends Extension<DelayLaw> {
                 if (row.get(to) <= own.meansAboveMillis()) {
                     reading.problem(
                             span,
-                            "the law " + own.name() + " needs means above " + shown(own.meansAboveMillis())
+                            "the distribution " + own.name() + " needs means above " + shown(own.meansAboveMillis())
                                     + " ms; from " + regions.get(from) + " to " + regions.get(to) + " the mean is "
                                     + row.get(to) + " ms",
                             "use pareto, lognormal, constant or empirical");

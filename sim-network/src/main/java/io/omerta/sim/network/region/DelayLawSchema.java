@@ -10,10 +10,10 @@ import java.util.List;
 
 /** Declares the laws of propagation delay that come with the program. */
 public final class DelayLawSchema implements DelayLawKinds {
-    private static final Key<Double> SHAPE =
-            Key.withDefault("shape", new NumberSchema(Range.above(1)), "5", "Tail index; smaller is wilder.");
-    private static final Key<Double> COEFFICIENT_OF_VARIATION =
-            Key.required("coefficient_of_variation", new NumberSchema(Range.above(0)), "Standard deviation over mean.");
+    private static final Key<Double> SHAPE = Key.withDefault(
+            "shape", new NumberSchema(Range.above(1)), "5", "Tail index; a smaller one gives a heavier tail.");
+    private static final Key<Double> COEFFICIENT_OF_VARIATION = Key.required(
+            "coefficient_of_variation", new NumberSchema(Range.above(0)), "Standard deviation divided by the mean.");
     private static final Key<List<Double>> RELATIVE_QUANTILES = Key.required(
             "relative_quantiles",
             new ListSchema<>("numbers above 0", new NumberSchema(Range.above(0)), 2, 10_000)
@@ -29,7 +29,7 @@ public final class DelayLawSchema implements DelayLawKinds {
                         }
                         return quantiles;
                     }),
-            "Measured delays over their mean, at equal steps of probability from 0 to 1, ascending.");
+            "Measured delays divided by their mean, at equal steps of probability from 0 to 1, ascending.");
 
     private static final List<UnionSchema.Kind<? extends DelayLaw>> KINDS = List.of(
             new UnionSchema.Kind<>(

@@ -19,13 +19,13 @@ public final class PairLawSchema {
     public record Draft(PairLaws.Pair pair, boolean symmetric, DelayLaw law, Span span) {}
 
     private static final Key<String> FROM =
-            Key.required("from", TextSchema.reference(Names.Kind.REGION, "europe"), "Where messages come from.");
+            Key.required("from", TextSchema.reference(Names.Kind.REGION, "europe"), "The source region.");
     private static final Key<String> TO =
-            Key.required("to", TextSchema.reference(Names.Kind.REGION, "asia"), "Where they go.");
-    private static final Key<Boolean> SYMMETRIC =
-            Key.withDefault("symmetric", new BooleanSchema(), "true", "Whether it holds for the way back as well.");
+            Key.required("to", TextSchema.reference(Names.Kind.REGION, "asia"), "The destination region.");
+    private static final Key<Boolean> SYMMETRIC = Key.withDefault(
+            "symmetric", new BooleanSchema(), "true", "Whether it also applies in the reverse direction.");
     private static final Key<DelayLaw> LAW =
-            Key.required("delay_law", DelayLawKinds.UNION, "How delays spread around the mean of the pair.");
+            Key.required("delay_law", DelayLawKinds.UNION, "Distribution of delays around the pair's mean.");
 
     public static final SchemaNode<List<Draft>> LIST = new ListSchema<>(
             "pairs of regions",

@@ -365,32 +365,31 @@ final class JobOwner implements NodeOwner {
     List<Observation> observations() {
         boolean done = doneAt.size() == job.tasks();
         return List.of(
-                new Observation("job.done", "tasks that are done", "", doneAt.size()),
+                new Observation("job.done", "tasks completed", "", doneAt.size()),
                 new Observation(
                         "job.time",
-                        "from the beginning until all tasks were done",
+                        "time to complete all tasks",
                         "h",
                         done ? doneAt.get(doneAt.size() - 1) / HOUR_NANOS : Double.NaN),
-                new Observation("job.cost", "paid for all machines", "cr", paidMicros / MICROS),
+                new Observation("job.cost", "total cost of VMs", "cr", paidMicros / MICROS),
                 new Observation(
                         "job.cost_per_hour",
-                        "paid for an hour of work that counted",
+                        "cost per hour of useful work",
                         "cr/h",
                         paidMicros / MICROS / (doneAt.size() * job.workNanos() / HOUR_NANOS)),
-                new Observation("job.machines", "machines that were rented and came up", "", served),
-                new Observation("job.renewals", "times that a VM went on in a new session", "", renewals),
-                new Observation(
-                        "job.machine_time", "how long the VMs ran that are paid for", "h", machineNanos / HOUR_NANOS),
-                new Observation("job.machines_lost", "machines that were lost with a task on them", "", lost),
-                new Observation("job.work_lost", "work that was lost with machines", "h", lostNanos / HOUR_NANOS),
-                new Observation("job.saving", "time in which states were saved", "h", savingNanos / HOUR_NANOS));
+                new Observation("job.machines", "VMs rented and booted", "", served),
+                new Observation("job.renewals", "session renewals", "", renewals),
+                new Observation("job.machine_time", "running time of paid VMs", "h", machineNanos / HOUR_NANOS),
+                new Observation("job.machines_lost", "VMs lost while running a task", "", lost),
+                new Observation("job.work_lost", "work lost with VMs", "h", lostNanos / HOUR_NANOS),
+                new Observation("job.saving", "time spent on checkpoints", "h", savingNanos / HOUR_NANOS));
     }
 
     Panel panel() {
         return ArrivalPanel.of(
                 "job",
                 "Tasks done over time",
-                "Share of a job's tasks that was done so long after its beginning.",
+                "Share of the job's tasks completed, by time since its start.",
                 "tasks done",
                 "tasks",
                 doneAt.stream().mapToLong(Long::longValue).toArray(),

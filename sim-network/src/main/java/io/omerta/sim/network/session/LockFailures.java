@@ -39,7 +39,8 @@ final class LockFailures implements StepWatcher {
         return new CountPanel(
                 "lock-failures",
                 "Why locks failed",
-                "Locks of honest consumers that count in sessions.failed, by the reason that their machine gave.",
+                "Locks of honest consumers that count in sessions.failed, by the reason that their state"
+                        + " machine gave.",
                 "reason",
                 Chart.Axis.linear("locks", ""),
                 List.copyOf(byReason.keySet()),

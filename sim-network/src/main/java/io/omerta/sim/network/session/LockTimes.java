@@ -54,10 +54,10 @@ final class LockTimes implements StepWatcher {
         return List.of(
                 Observation.share(
                         "locks.made",
-                        "share of the locks that honest consumers asked for which were made",
+                        "share of honest consumers' lock requests that succeeded",
                         asked == 0 ? Double.NaN : (double) delays.count() / asked),
-                seconds("locks.median", "time until an honest consumer's lock is made, median", 0.5),
-                seconds("locks.p99", "time until an honest consumer's lock is made, 99th percentile", 0.99));
+                seconds("locks.median", "median time to lock for honest consumers", 0.5),
+                seconds("locks.p99", "99th percentile of the time to lock for honest consumers", 0.99));
     }
 
     private Observation seconds(String name, String label, double probability) {

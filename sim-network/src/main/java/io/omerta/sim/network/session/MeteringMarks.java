@@ -177,25 +177,23 @@ final class MeteringMarks implements SessionListener {
                 .filter(session -> session.isAskedHonestly && !session.began)
                 .count();
         List<Observation> seen = new ArrayList<>();
-        seen.add(new Observation(
-                "metering.ended", "sessions in which a machine was metered, and which ended", "", ended));
+        seen.add(new Observation("metering.ended", "metered sessions that ended", "", ended));
         seen.add(new Observation(
                         "metering.first_second",
-                        "time from a consumer's wish to the first second of service, median",
+                        "median time from request to start of service",
                         "s",
                         firstSeconds.quantileNanos(0.5) / NANOS_PER_SECOND)
                 .ofFinished(firstSeconds.count(), firstSeconds.count() + unserved));
-        seen.add(new Observation("metering.pauses", "pauses of machines between honest peers", "", pauses));
+        seen.add(new Observation("metering.pauses", "VM pauses between honest peers", "", pauses));
         seen.add(new Observation(
                 "metering.network_pauses",
-                "pauses while both honest peers were awake and running: the network's doing",
+                "VM pauses caused by the network, with both honest peers online",
                 "",
                 pausesWhileThere));
-        seen.add(new Observation("metering.unpaid", "the most that an honest provider served unpaid", "s", unpaid));
+        seen.add(new Observation("metering.unpaid", "largest unpaid service by an honest provider", "s", unpaid));
+        seen.add(new Observation("metering.ahead", "largest overpayment by an honest consumer", "s", ahead));
         seen.add(new Observation(
-                "metering.ahead", "the most that an honest consumer paid for more than it was served", "s", ahead));
-        seen.add(new Observation(
-                "metering.taken", "paid by honest consumers to others for nothing", "cr", taken / MICROS));
+                "metering.taken", "paid by honest consumers to faulty providers for no service", "cr", taken / MICROS));
         return seen;
     }
 }

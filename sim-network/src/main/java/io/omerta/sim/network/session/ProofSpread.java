@@ -113,14 +113,14 @@ final class ProofSpread implements StepWatcher {
             }
         }
         return List.of(
-                Observation.count("proofs.culprits", "peers who were proved to lie", learntNanos.size()),
+                Observation.count("proofs.culprits", "peers proved to have equivocated", learntNanos.size()),
                 Observation.share(
                         "proofs.informed",
-                        "honest peers who hold the proof in the end",
+                        "honest peers that hold the proof at the end",
                         learntNanos.isEmpty() ? 0 : informed.mean()),
                 new Observation(
                         "proofs.missing",
-                        "honest peers who hold no proof in the end against one who was served for more than he had",
+                        "honest peers without a proof against an overspender at the end",
                         "",
                         seesLocks ? missing : Double.NaN),
                 new Observation(

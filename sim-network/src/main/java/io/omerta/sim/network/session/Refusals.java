@@ -29,7 +29,7 @@ final class Refusals {
     List<Observation> ofCrowds() {
         return List.of(
                 observation(SessionRefusal.TOO_MANY_SESSIONS, SessionRefusal.TOO_MANY_SESSIONS.label()),
-                new Observation("sessions.displaced", "sessions that gave way to others at full nodes", "", displaced));
+                new Observation("sessions.displaced", "sessions evicted at a node's session limit", "", displaced));
     }
 
     private Observation observation(SessionRefusal reason, String label) {

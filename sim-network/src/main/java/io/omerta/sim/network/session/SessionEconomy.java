@@ -142,8 +142,8 @@ public final class SessionEconomy {
         List<Observation> seen = new ArrayList<>(List.of(
                 new Observation("money.paid", "paid to providers", "cr", paid()),
                 new Observation("money.burnt", "burnt", "cr", burnt()),
-                new Observation("money.supply", "credits that there are", "cr", supply()),
-                new Observation("money.hours", "hours of machines that were paid for", "h", paidSeconds / 3600.0)));
+                new Observation("money.supply", "money supply", "cr", supply()),
+                new Observation("money.hours", "VM hours paid for", "h", paidSeconds / 3600.0)));
         if (earned) {
             seen.add(new Observation("trust.providers", "mean trust of providers", "", meanTrust()));
             seen.add(new Observation("chains.longest", "blocks of the longest chain", "", longestChain()));

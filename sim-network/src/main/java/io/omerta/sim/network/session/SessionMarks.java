@@ -128,7 +128,7 @@ final class SessionMarks implements StepWatcher {
                 count("sessions.paid", "settlements that the provider recorded", paid),
                 count("sessions.timeouts", "timeouts that fired", timeouts),
                 count("sessions.crashes", "crashes of nodes", crashes),
-                count("sessions.steps", "steps of machines", steps));
+                count("sessions.steps", "state machine steps", steps));
     }
 
     private long contradicted() {

@@ -59,8 +59,6 @@ public final class Audience {
             }
         }
         return Observation.share(
-                name,
-                "nodes reached, of those that were on at the time",
-                shares.count() == 0 ? Double.NaN : shares.mean());
+                name, "share of online nodes reached", shares.count() == 0 ? Double.NaN : shares.mean());
     }
 }

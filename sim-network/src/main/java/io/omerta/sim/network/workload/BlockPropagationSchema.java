@@ -33,7 +33,7 @@ public final class BlockPropagationSchema implements WorkloadKinds {
     private static final Key<Double> CONTROL_FAILURE =
             Key.withDefault("control", ProbabilitySchema.probability(), "0.13", "For nodes that are always connected.");
     private static final Key<Double> CHURN_FAILURE =
-            Key.withDefault("churn", ProbabilitySchema.probability(), "0.27", "For nodes that come and go.");
+            Key.withDefault("churn", ProbabilitySchema.probability(), "0.27", "For churning nodes.");
 
     private static final SchemaNode<Double> FRACTION =
             new ProbabilitySchema("a fraction", new Range(0, false, 1, true));
@@ -45,8 +45,8 @@ public final class BlockPropagationSchema implements WorkloadKinds {
                     new Form<>(Shape.TEXT, ChoiceSchema.of("simblock", simBlockChurnFractions())),
                     new Form<>(Shape.LIST, new ListSchema<>("fractions", FRACTION, 1, 100_000)))),
             "simblock",
-            "For nodes that come and go: samples, each equally likely, or the word simblock for SimBlock's 945 samples"
-                    + " (mean 0.087, median 0.01).");
+            "For churning nodes: samples, each equally likely, or the word simblock for SimBlock's 945"
+                    + " samples (mean 0.087, median 0.01).");
 
     private static final Key<Double> MEAN =
             Key.withDefault("mean", new NumberSchema(Range.above(0)), "400000", "Mean, in hashes per millisecond.");
@@ -69,7 +69,7 @@ public final class BlockPropagationSchema implements WorkloadKinds {
             "churn_rate",
             ProbabilitySchema.share(),
             "0.976",
-            "Share of nodes that come and go, and therefore rebuild compact blocks less often.");
+            "Share of churning nodes, which rebuild compact blocks less often.");
     private static final Key<CompactFailureRate> COMPACT_FAILURE_RATE = Key.withDefault(
             "compact_failure_rate",
             ObjectSchema.of(

@@ -93,9 +93,9 @@ final class BlockStatistics {
                 ArrivalPanel.of(
                         "propagation",
                         "Block propagation",
-                        "Fraction of nodes that have a block, by the time since it was found; mean over the blocks of a"
-                                + " replication, then over replications, with a pointwise confidence band. Metrics of the time to a share"
-                                + " of the nodes leave out blocks that never got so far.",
+                        "Fraction of nodes that have a block, by the time since it was found; mean over the blocks"
+                                + " of a replication, then over replications, with a pointwise confidence band. Metrics of the"
+                                + " time to a share of the nodes exclude blocks that never reached it.",
                         "nodes with the block",
                         "all blocks",
                         times,

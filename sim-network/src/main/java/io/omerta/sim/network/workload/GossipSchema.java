@@ -16,9 +16,9 @@ import java.util.List;
 /** Declares the gossip workload. */
 public final class GossipSchema implements WorkloadKinds {
     private static final Key<Boolean> ENABLED =
-            Key.withDefault("enabled", new BooleanSchema(), "false", "Whether there is any repair.");
+            Key.withDefault("enabled", new BooleanSchema(), "false", "Whether anti-entropy repair is enabled.");
     private static final Key<Long> PERIOD = Key.withDefault(
-            "period", QuantitySchema.durationAtLeast(1), "30 s", "Time between two comparisons of a node.");
+            "period", QuantitySchema.durationAtLeast(1), "30 s", "Time between a node's repair rounds.");
     private static final Key<Long> DIGEST_SIZE = Key.withDefault(
             "digest_size", QuantitySchema.size(), "64 B", "Size of a node's digest of received messages.");
 
@@ -34,7 +34,7 @@ public final class GossipSchema implements WorkloadKinds {
                 return fanout;
             }),
             "3",
-            "Peers that a node passes a rumour on to.");
+            "Number of peers to which a node forwards a rumour.");
     private static final Key<Long> INTERVAL = Key.withDefault(
             "interval", QuantitySchema.durationAtLeast(1), "10 s", "Time between the starts of two rumours.");
     private static final Key<Long> SIZE = Key.withDefault("size", QuantitySchema.size(), "300 B", "Size of a rumour.");
@@ -47,9 +47,9 @@ public final class GossipSchema implements WorkloadKinds {
             "targets",
             ChoiceSchema.of(Targets.class),
             "anyone",
-            "Whom a node picks its peers from: anyone, uniformly at random, or its neighbours in the overlay.");
+            "How a node picks peers: uniformly from all nodes, or from its overlay neighbours.");
     private static final Key<Boolean> EXCLUDE_SOURCE = Key.withDefault(
-            "exclude_source", new BooleanSchema(), "true", "Whether a node spares the peer it has the rumour from.");
+            "exclude_source", new BooleanSchema(), "true", "Whether a node skips the peer that sent it the rumour.");
     private static final Key<Repair> REPAIR = Key.withDefault(
             "repair",
             ObjectSchema.of(
@@ -61,7 +61,7 @@ public final class GossipSchema implements WorkloadKinds {
 
     private static final UnionSchema.Kind<Gossip> KIND = new UnionSchema.Kind<>(
             "gossip",
-            "Rumours: each starts at a random node and is passed on.",
+            "Push gossip: each rumour starts at a random node and is forwarded.",
             ObjectSchema.of(
                     "gossip",
                     List.of(MESSAGES, FANOUT, INTERVAL, SIZE, MODE, TARGETS, EXCLUDE_SOURCE, REPAIR),

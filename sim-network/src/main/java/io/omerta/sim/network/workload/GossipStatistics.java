@@ -32,10 +32,10 @@ final class GossipStatistics {
                         rumours.started() == 0 ? Double.NaN : (double) rumours.complete() / rumours.started()),
                 timeTo("gossip.t50", "half", 0.5),
                 timeTo("gossip.t90", "90 %", 0.9),
-                new Observation("gossip.pushes_per_node", "pushes of a node for a rumour", "", perNode),
+                new Observation("gossip.pushes_per_node", "pushes per node and rumour", "", perNode),
                 Observation.share(
                         "gossip.redundancy",
-                        "pushes that told nothing new",
+                        "redundant pushes",
                         pushes == 0 ? Double.NaN : (double) redundant / (pushes + copies)),
                 new Observation(
                                 "gossip.last_completion",

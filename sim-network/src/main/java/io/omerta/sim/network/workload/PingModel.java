@@ -139,7 +139,7 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
                 Observation.count("ping.sent", "pings sent", sent),
                 Observation.share(
                         "ping.delivered",
-                        "pings that arrived, of those decided",
+                        "share of pings delivered, excluding those in flight",
                         decided == 0 ? Double.NaN : delivered / decided),
                 delay("ping.delay_mean", "mean delay of a ping", delays.meanNanos()),
                 delay("ping.delay_p50", "median delay of a ping", delays.quantileNanos(0.5)),

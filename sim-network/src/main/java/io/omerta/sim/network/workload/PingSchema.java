@@ -19,7 +19,7 @@ public final class PingSchema implements WorkloadKinds {
             "targets",
             ChoiceSchema.of(Targets.class),
             "anyone",
-            "Whom messages go to: anyone, uniformly at random, or a random neighbour in the overlay.");
+            "Destination of each message: any node, uniformly at random, or a random overlay neighbour.");
     private static final Key<Arrivals> ARRIVALS = Key.withDefault(
             "arrivals",
             ChoiceSchema.of(Arrivals.class),

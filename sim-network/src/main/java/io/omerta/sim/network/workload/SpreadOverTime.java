@@ -62,7 +62,7 @@ final class SpreadOverTime {
                 new LevelPanel.Subject(
                         "coverage-over-time",
                         "Coverage over time",
-                        "Nodes that had the newest block; mean over each stretch of time and over the replications that had not ended.",
+                        "Nodes that had the newest block; mean over each interval and over the replications that had not ended.",
                         Chart.Axis.linear("nodes with it", ""),
                         0,
                         1),

@@ -189,7 +189,7 @@ class PropagationDelaysTest {
     @Test
     void measuredQuantilesMustBePositive() {
         assertEquals(
-                "the quantiles of an empirical delay law must be positive, but the first is 0.0",
+                "the quantiles of an empirical delay distribution must be positive, but the first is 0.0",
                 messageOf(preset, new DelayLaw.Empirical(List.of(0.0, 1.0))));
     }
 

@@ -32,8 +32,8 @@ public final class Conservation implements SessionCheck {
 
     @Override
     public String statement() {
-        return "what honest peers were given is in their balances and escrows, paid or burnt; nothing is overdrawn, and what is"
-                + " received was paid";
+        return "honest peers' money is conserved across balances, escrows, payments and burns; no account"
+                + " is overdrawn, and every amount received was paid";
     }
 
     @Override

@@ -99,7 +99,7 @@ public final class DeclaredProperties implements SessionCheck {
 
     @Override
     public String idle() {
-        return findings.checked() == 0 ? "no session was among those that are looked at" : "";
+        return findings.checked() == 0 ? "no session was sampled" : "";
     }
 
     @Override

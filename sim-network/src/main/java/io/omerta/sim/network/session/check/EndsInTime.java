@@ -22,7 +22,7 @@ public final class EndsInTime implements SessionCheck {
 
     @Override
     public String statement() {
-        return "every machine ends within the sum of its timeouts";
+        return "every state machine ends within the sum of its timeouts";
     }
 
     @Override

@@ -48,7 +48,7 @@ public final class EscrowFreed implements SessionCheck {
 
     @Override
     public String statement() {
-        return "funds are free again when all timeouts of their lock, and of the session if it began, are over";
+        return "funds are released once all timeouts of their lock and session have expired";
     }
 
     @Override

@@ -54,8 +54,8 @@ public final class FairPay implements SessionCheck {
 
     @Override
     public String statement() {
-        return "no honest provider serves more than a minute unpaid, and no honest consumer signs for a machine that"
-                + " it does not reach";
+        return "no honest provider serves more than a minute unpaid, and no honest consumer signs for a VM"
+                + " that it cannot reach";
     }
 
     @Override

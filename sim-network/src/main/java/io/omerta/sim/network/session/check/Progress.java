@@ -62,7 +62,7 @@ public final class Progress implements SessionCheck {
 
     @Override
     public String statement() {
-        return "every session that begins after the last fault comes to its end";
+        return "every session that starts after the last fault completes";
     }
 
     @Override
@@ -79,14 +79,14 @@ public final class Progress implements SessionCheck {
     public String idle() {
         if (overslept > 0) {
             return overslept + " of " + ends.size()
-                    + " sessions did not come to their end, but laptops slept meanwhile";
+                    + " sessions did not complete, but laptops were suspended meanwhile";
         }
         if (findings.checked() > 0) {
             return "";
         }
         return ends.isEmpty()
                 ? "no session between honest peers began after the last fault"
-                : "the run ended before the sessions after the last fault could";
+                : "the run ended before the sessions after the last fault could complete";
     }
 
     @Override
@@ -127,7 +127,7 @@ public final class Progress implements SessionCheck {
                 findings.expect(
                         !hasFailed,
                         book.nowNanos(),
-                        () -> session + ", which began at " + sinceNanos / 1_000_000_000 + " s, has not come to its end"
+                        () -> session + ", which began at " + sinceNanos / 1_000_000_000 + " s, has not completed"
                                 + failures.getOrDefault(session, ""));
             }
         });
@@ -148,8 +148,7 @@ public final class Progress implements SessionCheck {
                 .orElse(Double.NaN);
         return List.of(
                 new Observation("recovery.sessions", "sessions begun after the last fault", "", ends.size()),
-                new Observation(
-                        "recovery.completed", "sessions begun after the last fault that came to their end", "", ended),
+                new Observation("recovery.completed", "sessions begun after the last fault that completed", "", ended),
                 new Observation(
                                 "recovery.time",
                                 "mean time to the end of a session begun after the last fault",

@@ -47,7 +47,7 @@ public final class SessionBounds {
                     + sum("02", "DISPUTE_WINDOW", "FINALITY");
             case "02.Witness" -> (count("02", "SIGNATURE_ATTEMPTS") + 1) * nanos("02", "SIGNATURE_TIMEOUT")
                     + sum("02", "SETTLE_START_DEADLINE", "FINALITY", "ACK_TIMEOUT", "DISPUTE_WINDOW", "DISPUTE_WINDOW");
-            default -> throw new IllegalArgumentException("nobody has said how long " + key + " may take");
+            default -> throw new IllegalArgumentException("the time bound of " + key + " is not defined");
         };
     }
 

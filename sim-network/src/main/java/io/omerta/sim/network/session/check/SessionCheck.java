@@ -17,7 +17,7 @@ public interface SessionCheck extends StepWatcher {
 
     /** Why the run says nothing of the property; empty if it does. */
     default String idle() {
-        return findings().checked() == 0 ? "the run had no case of it to judge" : "";
+        return findings().checked() == 0 ? "the run had no case to check" : "";
     }
 
     /** Whether the run reached what the property is about, such as a settlement. If not, it gets no verdict. */

@@ -15,7 +15,7 @@ public final class StepsHold implements SessionCheck {
 
     @Override
     public String statement() {
-        return "no step of an honest machine is undone by a fault";
+        return "no step of an honest state machine is rolled back by an error";
     }
 
     @Override

@@ -46,7 +46,7 @@ public final class TakenOnce implements SessionCheck {
 
     @Override
     public String statement() {
-        return "no machine takes the same message twice, unless it was sent twice";
+        return "no state machine processes a message twice, unless it was sent twice";
     }
 
     @Override

@@ -50,8 +50,8 @@ final class BooksConverge implements SessionCheck {
     public String idle() {
         return findings.checked() > 0
                 ? ""
-                : "no account was judged: that takes three hours after its last payment in which all running nodes"
-                        + " are connected and none comes or goes; increase \"duration\"";
+                : "no account was judged: that takes three hours after its last payment in which all running"
+                        + " nodes are connected and none joins or leaves; increase \"duration\"";
     }
 
     @Override

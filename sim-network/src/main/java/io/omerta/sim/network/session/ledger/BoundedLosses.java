@@ -147,7 +147,7 @@ final class BoundedLosses implements SessionCheck {
                             !isViolation
                                     ? ""
                                     : "node " + sale.provider + " was not paid " + missing + " micro-credits of "
-                                            + (isHonest ? "an honest consumer" : "a lock that counts") + ": "
+                                            + (isHonest ? "an honest consumer" : "a confirmed lock") + ": "
                                             + reason(worst.get(), sale.lock.id())));
         }
         if (missing == 0 && dueMicros == sale.earnedMicros) {
@@ -165,7 +165,7 @@ final class BoundedLosses implements SessionCheck {
                         : !books.isQuiet(lock)
                                 ? "the lock is contested, or was not known for an hour"
                                 : !books.own().counts(lock)
-                                        ? "the lock is not covered, or one before it does not count"
+                                        ? "the lock is not covered, or one before it is not confirmed"
                                         : "only " + books.own().paidMicros(lock) + " were claimed in time");
     }
 

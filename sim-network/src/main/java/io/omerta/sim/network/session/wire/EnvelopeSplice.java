@@ -31,7 +31,7 @@ final class EnvelopeSplice {
         ValueList parts = list(envelope);
         ValueList header = header(parts);
         if (parts == null || header == null) {
-            throw new IllegalArgumentException("the bytes are no envelope");
+            throw new IllegalArgumentException("the bytes are not an envelope");
         }
         ByteString changed = CanonicalEncoder.encodeToBytes(replaced(header, place, value));
         return CanonicalEncoder.encode(replaced(parts, HEADER, changed));

@@ -138,7 +138,7 @@ public final class NetworkAttacker implements Eavesdropper {
         List<Observation> observations = new ArrayList<>();
         observations.add(new Observation(
                 "wire.messages",
-                "messages that somebody on the wire sent",
+                "messages injected by the network attacker",
                 "",
                 Arrays.stream(sent).sum()));
         for (Tampering way : new LinkedHashSet<>(plan.ways())) {

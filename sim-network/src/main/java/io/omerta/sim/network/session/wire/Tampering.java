@@ -6,19 +6,19 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public enum Tampering {
     /** An old message is sent again, as it was. */
-    REPLAY("old messages sent again"),
+    REPLAY("messages replayed"),
     /** An old message is sent to somebody else. */
-    REDIRECT("old messages sent to others"),
+    REDIRECT("messages replayed to other nodes"),
     /** An old message is sent again as if it were a new one: with another sequence number. */
-    RENUMBER("old messages with a new number"),
+    RENUMBER("messages replayed with a new number"),
     /** An old message is sent again as one of another session. */
-    TRANSPLANT("old messages moved to another session"),
+    TRANSPLANT("messages replayed in another session"),
     /** One bit of a message is turned. */
-    ALTER("messages with one bit turned"),
+    ALTER("messages with one bit flipped"),
     /** The end of a message is missing. */
-    TRUNCATE("messages cut off"),
+    TRUNCATE("messages truncated"),
     /** Something follows after the end of a message. */
-    EXTEND("messages with something behind them"),
+    EXTEND("messages with bytes appended"),
     /** Bytes that nobody has sent. */
     NOISE("noise");
 
