@@ -45,14 +45,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three founders send the same in two hours, whether a run reports it or {@code /metrics} does. */
+/** Three founders send the same in an idle hour, whether a run reports it or {@code /metrics} does. */
 @Timeout(300)
 class TrafficByKindIT {
     private static final int NODES = 3;
-    private static final long SECONDS = 7_230;
+    private static final long SECONDS = 9_030;
 
-    /** Left out, because only live nodes ask their neighbours for their own chain when they start. */
-    private static final long START_SECONDS = 930;
+    /** Left out, because only live nodes listen before they act, and so compare their first balances in another order. */
+    private static final long START_SECONDS = 5_430;
 
     private static final long STEP_SECONDS = 5;
 
@@ -136,10 +136,29 @@ class TrafficByKindIT {
         long underWay = 0;
         for (RunningNode node : nodes) {
             node.look(Peer::chain);
+            node.troubles(); // reads the clock; otherwise the node takes a silent minute for a suspend
             underWay += messages(node.peer().traffic().sent())
                     - messages(node.peer().traffic().received());
         }
         return underWay == 0;
+    }
+
+    /** Its requests may still wait for the disk, and the next step of the clock would repeat them. */
+    private static boolean awaitsAnswers(RunningNode node) {
+        return node.peer().book().machines().values().stream().anyMatch(machine -> List.of("GATHERING", "COLLECTING")
+                .contains(machine.state().name()));
+    }
+
+    private void step() throws InterruptedException {
+        clock.elapsed.addAndGet(TimeUnit.SECONDS.toNanos(STEP_SECONDS));
+        for (int waits = 0;
+                waits < 1_000 && (!isAllDelivered() || nodes.stream().anyMatch(TrafficByKindIT::awaitsAnswers));
+                waits++) {
+            Thread.sleep(2);
+        }
+        if (nodes.stream().anyMatch(node -> node.peer().listening().isPresent())) {
+            Thread.sleep(500); // a node begins to act on another thread
+        }
     }
 
     private static long messages(Traffic traffic) {
@@ -153,10 +172,7 @@ class TrafficByKindIT {
                                 .count()
                         == NODES - 1));
         while (clock.elapsedNanos() < TimeUnit.SECONDS.toNanos(untilSeconds)) {
-            clock.elapsed.addAndGet(TimeUnit.SECONDS.toNanos(STEP_SECONDS));
-            for (int round = 0; round < 3; round++) { // timers, requests, answers
-                TestNodes.await(this::isAllDelivered);
-            }
+            step();
         }
         Map<String, Double> sent = new TreeMap<>();
         for (URI page : pages) {
