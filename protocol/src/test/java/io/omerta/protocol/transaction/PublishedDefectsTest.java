@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,14 +62,24 @@ class PublishedDefectsTest {
 
     @Test
     void thePageListsEveryHoleAsItIsFound() throws IOException {
-        String page = Files.readString(PAGE);
+        String page = withArraysExpanded(Files.readString(PAGE));
         for (Hole hole : holes()) {
             String entry = entry(hole);
             assertTrue(page.contains(entry), () -> PAGE + " lacks:\n" + entry);
         }
     }
 
-    /** A hole as the page tells of it. */
+    /** The page defines common options once, as shell arrays. */
+    private static String withArraysExpanded(String page) {
+        String expanded = page;
+        Matcher array = Pattern.compile("(?m)^(\\w+)=\\((.*)\\)$").matcher(page);
+        while (array.find()) {
+            expanded = expanded.replace("\"${" + array.group(1) + "[@]}\"", array.group(2));
+        }
+        return expanded;
+    }
+
+    /** The page's entry for a vulnerability. */
     private static String entry(Hole hole) {
         StringBuilder text = new StringBuilder();
         text.append("### ").append(hole).append("\n\n");

@@ -29,18 +29,21 @@ class DiagnosticsDocumentTest {
             ^### (\\w+) ([^\\n]+)
 
             [^#]+?
-            ```omt-fault
-            # OMT-(\\w+)
-            (.*?)^```
-
-            ```omt
+            ```diff
             (.*?)^```$""",
             Pattern.MULTILINE | Pattern.DOTALL);
 
-    /** An entry: its heading, the code that its example names, and its two examples. */
-    private record Entry(String code, String title, String named, String faulty, String right) {
+    /** An entry: its heading, and the two sides of its diff. */
+    private record Entry(String code, String title, String faulty, String right) {
         Entry(MatchResult match) {
-            this(match.group(1), match.group(2), match.group(3), match.group(4), match.group(5));
+            this(match.group(1), match.group(2), without("+", match.group(3)), without("-", match.group(3)));
+        }
+
+        private static String without(String sign, String diff) {
+            return diff.lines()
+                    .filter(line -> !line.startsWith(sign))
+                    .map(line -> line.replaceFirst("^[-+ ]", "") + "\n")
+                    .collect(Collectors.joining());
         }
 
         @Override
@@ -65,7 +68,6 @@ class DiagnosticsDocumentTest {
     @ParameterizedTest
     @MethodSource("entries")
     void theFaultyExampleHasTheCodeAndNoOther(Entry entry) {
-        assertEquals(entry.code(), entry.named());
         List<Diagnostic> diagnostics = diagnostics(entry.faulty());
         assertEquals(
                 Set.of(Code.valueOf(entry.code())),
