@@ -37,6 +37,8 @@ class NetworkKeysIT {
             "interval: 5 s, capacity: 10",
             "payments",
             "days: 1",
+            "plan",
+            "challenge: {name: idle, title: Idle, world: {nodes: 11}, means: {accounts: [{name: thief}], moves: [wait]}, bound: {}}",
             "sessions",
             "sessions: 3, session_duration: 10 s",
             "protocol",
@@ -92,8 +94,9 @@ class NetworkKeysIT {
     }
 
     private static RunResult run(String workload, List<String> settings) {
-        String text = (workload.equals("payments") ? SCENARIO.replace("40 s", "10 d") : SCENARIO) + "workload: {type: "
-                + workload + ", " + WORKLOADS.getOrDefault(workload, "") + "}\n";
+        String duration = Map.of("payments", "10 d", "plan", "4 min").getOrDefault(workload, "40 s");
+        String text = SCENARIO.replace("40 s", duration) + "workload: {type: " + workload + ", "
+                + WORKLOADS.getOrDefault(workload, "") + "}\n";
         return Runs.run(ScenarioLoader.loadText("keys.yaml", text, Path.of(""), settings))
                 .result();
     }
