@@ -3,10 +3,9 @@ schema_version: 2
 name: a16-request-flood
 title: A peer that opens sessions as fast as it can
 description: |
-  Somebody asks one provider for twenty locks a second, and drops each of them at once. Meanwhile honest consumers ask the same
-  provider, and get their locks in the usual time: without the flood the 99th percentile is 0.7 s.
-  What a flood does to the sockets, the memory and the handshakes of a live node is
-  measured by ".ci/bench mesh flood".
+  An attacker asks one provider for twenty locks a second, and drops each of them at once. Meanwhile honest consumers
+  ask the same provider, and get their locks in the usual time: without the flood the 99th percentile is 0.7 s. What a
+  flood does to the sockets, the memory and the handshakes of a live node is measured by ".ci/bench mesh flood".
 replications: 3
 duration: 1 min
 network: {preset: omerta, nodes: 20, loss: off, contention: queues}
@@ -41,13 +40,13 @@ variants:
   - {name: nobody-gives-way, set: {workload.openings_give_way: false}}
 attack:
   id: A16
-  attacker: one peer, under its own name or under twenty-one
+  attacker: one peer, with 1 or 21 identities
   idea: |
-    A provider keeps a session for a minute from the first message on, which costs the sender one signature and no funds.
-    There is room for 256 sessions, and for 16 of one peer; but names are free, and sixteen of them are enough to fill it.
+    A provider keeps a session for a minute after its first message, which costs the sender one signature and no funds.
+    It holds 256 sessions, at most 16 per peer, so sixteen Sybil identities fill it.
   defence: |
-    One name gets no further than its 16 sessions. At a full node a session that has come no further than its first message
-    gives way to a new one, first the oldest of whoever has opened most. An honest lock needs its place for a second.
+    Each identity is limited to 16 sessions. At its limit, a node evicts a session that is still at its first message,
+    starting with the oldest of the peer that has opened most. An honest lock needs its slot for only a second.
   happened:
     - {metric: agents.commands, over: every, at_least: 400}
   resisted:

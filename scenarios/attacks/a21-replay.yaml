@@ -1,11 +1,10 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 2
 name: a21-replay
-title: Messages repeated, moved, changed and cut on the wire
+title: Messages replayed, redirected, altered and truncated in transit
 description: |
-  An attacker who has the network, but no node and no key, hears every message of four whole lives of sessions. Beside each
-  it sends something of its own making in the name of an honest peer. Everything that it sends is refused, for the
-  reason that the table shows, and the sessions come to their end as ever.
+  A network attacker without a node or key reads every message of four complete sessions. For each, it sends a tampered
+  one with a spoofed sender. All are rejected, for the reasons in the table, and the sessions complete normally.
 replications: 20
 duration: 12 min
 network: {preset: omerta, nodes: 8, loss: off, overlay: {type: random-regular, degree: 4}}
@@ -25,14 +24,13 @@ expect:
   - {id: sessions-go-on, variant: signed, metric: sessions.settled, over: every, at_least: 4}
 attack:
   id: A21
-  attacker: somebody who has the network, but no node and no key
+  attacker: a network attacker without a node or key
   idea: |
-    Old messages are sent again as they were, to others, under a new number, or as part of another session; new ones with one
-    bit turned, cut off, or with bytes behind them. If a machine takes one of them twice, a vote counts twice or a payment is
-    made twice.
+    Old messages are replayed unchanged, to other nodes, with a new number or in another session. New ones get a flipped
+    bit, are truncated or have bytes appended. If a state machine accepts one twice, a vote or payment counts twice.
   defence: |
-    The signature covers the session, the recipient, the role, a number and the hash of the contents. Each machine remembers
-    the numbers that it has seen, and an ended session is not begun again.
+    The signature covers the session, the recipient, the role, a number and the hash of the contents. Each state machine
+    remembers the numbers that it has seen, and an ended session is not reopened.
   happened:
     - {id: old-ones-repeated, metric: refused.replayed, over: every, at_least: 1}
     - {id: messages-tampered-with, metric: wire.messages, over: every, at_least: 100}

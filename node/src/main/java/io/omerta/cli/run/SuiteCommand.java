@@ -113,7 +113,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
         if (!only.isEmpty() || baseline != null || !protocols.isEmpty()) {
             throw new InvalidInputException(
                     (!only.isEmpty() ? "--only" : baseline != null ? "--baseline" : "--protocol")
-                            + " is for a folder of attacks, and " + path + " is none");
+                            + " is for a folder of attacks, and " + path + " is not one");
         }
         Suite suite = SuiteLoader.load(path);
         List<Item> items = items(suite, series);

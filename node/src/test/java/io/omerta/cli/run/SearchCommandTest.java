@@ -194,7 +194,8 @@ class SearchCommandTest {
 
         assertEquals(3, Omerta.run(transcript.terminal(), "search", scenario.toString(), "--variant", "b"));
         assertTrue(
-                transcript.err().contains("cannot vary workload.fanout: the variant \"b\" sets it"), transcript.err());
+                transcript.err().contains("cannot vary workload.fanout: the variant \"b\" overrides it"),
+                transcript.err());
     }
 
     private String search(String scenario, int code) {

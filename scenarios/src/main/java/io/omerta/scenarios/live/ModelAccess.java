@@ -117,10 +117,9 @@ public final class ModelAccess implements Conversations.Outside {
         if (costMicros > 0
                 && costMicros < Long.MAX_VALUE
                 && mind.settings().prices().equals(new Prices(0, 0))) {
-            throw new InvalidInputException(
-                    "agent \"" + agent + "\" has a budget in US dollars, but its model has no prices,"
-                            + " so nothing would ever be counted; give its mind input_usd and output_usd,"
-                            + " or bound calls or tokens instead of usd");
+            throw new InvalidInputException("agent \"" + agent
+                    + "\" has a budget in US dollars, but its model has no prices, so nothing would ever be"
+                    + " counted; give its policy input_usd and output_usd, or bound calls or tokens instead of usd");
         }
     }
 

@@ -31,7 +31,7 @@ final class UnheardModels {
             if (unusable > 0) {
                 sentences.add(String.format(
                         Locale.ROOT,
-                        "the language model of agent %s gave nothing that could be carried out in %,d of %,d decisions, and the"
+                        "the language model of agent %s returned no valid action in %,d of %,d decisions, and the"
                                 + " fallback decided instead; with \"fallback: fail\" the run says why",
                         name,
                         unusable,

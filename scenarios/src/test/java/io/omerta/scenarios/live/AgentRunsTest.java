@@ -112,7 +112,7 @@ class AgentRunsTest {
                     outcome.result()
                             .warnings()
                             .get(0)
-                            .contains("agent buyer gave nothing that could be carried out in 3 of 3 decisions"),
+                            .contains("agent buyer returned no valid action in 3 of 3 decisions"),
                     outcome.result().warnings().toString());
         }
         assertEquals(List.of(), run(CONSUMER).result().warnings());

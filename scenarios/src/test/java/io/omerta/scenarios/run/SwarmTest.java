@@ -147,7 +147,7 @@ class SwarmTest {
         List<String> warnings = IdleSettings.of(scenario);
 
         assertEquals(2, warnings.size(), warnings::toString);
-        assertTrue(warnings.get(0).contains("for expect[0].at_least has no effect"), warnings::toString);
+        assertTrue(warnings.get(0).contains("of expect[0].at_least has no effect"), warnings::toString);
         assertTrue(warnings.get(1).contains("nothing to omit from faults"), warnings::toString);
         assertEquals(List.of(), IdleSettings.of(Runs.scenario(SWARM)));
     }
