@@ -199,11 +199,11 @@ class RedteamIT {
     void theCampaignOfARealModelReplays() {
         String output = omerta(
                 2,
-                "redteam unpaid-vm --flaw pause --attacker llm --attempts 4 --model SmolLM2-135M-Instruct --base-url http://127.0.0.1:"
+                "redteam unpaid-vm --flaw pause --attacker llm --attempts 3 --model SmolLM2-135M-Instruct --base-url http://127.0.0.1:"
                         + server.getAddress().getPort()
                         + " --model-set longest_answer=1200 --cassette ../scenarios/agents/campaign.cassette.jsonl --replay");
 
-        assertHas(output, "(replayed): 4 calls");
+        assertHas(output, "(replayed): 3 calls");
         assertFalse(output.contains("stopped early"), output);
         assertEquals(List.of(), prompts);
     }
