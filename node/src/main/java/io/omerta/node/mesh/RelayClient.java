@@ -17,6 +17,7 @@ final class RelayClient {
     private static final long ASK_AGAIN = 10 * SECOND;
     private static final double RENEWAL = 0.875;
     private static final long REFUSED_FOR = 60 * SECOND;
+    private static final long BACKOFF_MAX = 600 * SECOND;
     private static final long ANSWER = 2 * SECOND;
 
     /** How often a relay is asked whether it still relays: it may have begun anew, or been turned off. */
@@ -34,6 +35,9 @@ final class RelayClient {
         private long until;
         private long renewAt;
         private long askAt;
+
+        /** Since when it has said that it is not reachable itself. */
+        private long unreachableSince = Long.MAX_VALUE;
     }
 
     private final MeshContext context;
@@ -71,6 +75,7 @@ final class RelayClient {
         Helper helper = helpers.get(from.peer);
         if (helper != null && helper.reserving) {
             helper.reserving = false;
+            helper.unreachableSince = Long.MAX_VALUE;
             helper.until = now + seconds * SECOND;
             helper.renewAt = now + Math.min(CONFIRMATION, (long) (RENEWAL * seconds * SECOND));
         }
@@ -82,10 +87,17 @@ final class RelayClient {
         if (helper != null && !refusal.hasPeer()) {
             helper.reserving = false;
             helper.until = 0;
-            helper.askAt = now + (refusal.detail() == Refusal.NOT_REACHABLE.number() ? ASK_AGAIN : REFUSED_FOR);
+            helper.askAt =
+                    now + (refusal.detail() == Refusal.NOT_REACHABLE.number() ? backoff(helper, now) : REFUSED_FOR);
         } else if (helper != null) {
             noteIfUsedUp(from, refusal.peer(), refusal, now);
         }
+    }
+
+    /** Its NAT detection may end within seconds, or never find it reachable. */
+    private static long backoff(Helper helper, long now) {
+        helper.unreachableSince = Math.min(helper.unreachableSince, now);
+        return Math.max(ASK_AGAIN, Math.min(BACKOFF_MAX, (now - helper.unreachableSince) / 2));
     }
 
     private void noteIfUsedUp(Connection relay, PeerId other, Control word, long now) {
