@@ -249,6 +249,40 @@ public record SessionsSpec(
             requiredProperties = List.copyOf(requiredProperties);
         }
 
+        /** With the default gossip. */
+        public Metered(
+                long dealtMicros,
+                NodeSelector strangers,
+                long lockNanos,
+                NodeSelector laptops,
+                int awakeHours,
+                int companions,
+                @Nullable Absence absence,
+                long fromNanos,
+                Set<MoneyRule> without,
+                @Nullable Machines machines,
+                @Nullable Job job,
+                int graceDays,
+                MembersSpec members,
+                List<String> requiredProperties) {
+            this(
+                    dealtMicros,
+                    strangers,
+                    lockNanos,
+                    laptops,
+                    awakeHours,
+                    companions,
+                    absence,
+                    fromNanos,
+                    without,
+                    machines,
+                    job,
+                    graceDays,
+                    members,
+                    requiredProperties,
+                    NodeGossip.STATEMENTS);
+        }
+
         /** With the default grace period, members and properties. */
         public Metered(
                 long dealtMicros,
