@@ -3,12 +3,12 @@ schema_version: 1
 name: bribery
 title: What does it take to buy a cabal?
 description: |
-  A consumer with 100 credits asks for a lock of 1,000, and offers each witness 20 credits for a lie about its funds. Witnesses
-  believe that every second lie is found out. Where that costs them 10 credits they take the bribe, and the provider serves
-  under a lock that nothing covers; where it costs them 30 they do not.
+  A consumer with 100 credits requests a lock of 1,000, and offers each witness 20 credits to lie about its funds.
+  Witnesses expect half of all lies to be detected. At a penalty of 10 credits they take the bribe, and the provider
+  serves an unfunded lock; at 30 they refuse.
 
-  This is about version 1 of the protocol, whose witnesses say what a consumer owns. In version 2 each provider looks into its own
-  ledger; what lying witnesses can do there is shown by the attacks S4, S7 and S8.
+  This uses protocol v1, where witnesses attest a consumer's balance. In protocol v2 each provider checks its own
+  ledger; for Byzantine witnesses there, see attacks S4, S7 and S8.
 replications: 2
 network: {preset: omerta, nodes: 30, loss: off}
 workload:
