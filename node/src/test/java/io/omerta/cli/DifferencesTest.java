@@ -101,6 +101,9 @@ class DifferencesTest {
                 (SessionsSpec) ScenarioLoader.load(SCENARIO, List.of("workload={type: sessions, sessions: 1}"))
                         .mesh()
                         .workload();
+        rows.put(
+                "own blocks kept, without restarts or attackers",
+                (defaults.readsOldBlocks() ? "all" : "the last") + " | all |");
         rows.put("`workload.signer`", ChoiceSchema.word(defaults.signing()) + " | ed25519 |");
         rows.put("`workload.delivery`", ChoiceSchema.word(defaults.delivery()) + " | repeated |");
 

@@ -26,7 +26,7 @@ public final class OwnChain {
     private final Hasher hasher;
 
     /** The chain up to each block, by the hash of that, which no other peer chooses. */
-    private final Slots<Chain> beginnings = new Slots<>();
+    private Slots<Chain> beginnings = new Slots<>();
 
     private final TreeMap<PeerId, List<PeerHead>> heads = new TreeMap<>();
     private final HeldFunds held = new HeldFunds();
@@ -65,6 +65,14 @@ public final class OwnChain {
     void append(Struct body, long nowMillis) {
         chain = chain.append(body, nowMillis, signer, hasher);
         index(chain.head());
+    }
+
+    void keepOnlyHead() {
+        chain = chain.from(chain.height());
+        entered = chain.height();
+        if (beginnings.size() > 0) {
+            beginnings = new Slots<>();
+        }
     }
 
     private void index(Block block) {

@@ -120,6 +120,12 @@ public final class SessionHost implements Machine {
         return chain;
     }
 
+    /** Frees all blocks but the last. Only for a node whose transactions and peers never read older ones. */
+    public void keepOnlyChainHead() {
+        node.chain().keepOnlyHead();
+        chain = node.chain().chain();
+    }
+
     /** The head of a peer that the node's chain recorded last. */
     public Optional<PeerHead> recordedHead(PeerId peer) {
         return node.chain().recordedHead(peer, Long.MAX_VALUE);

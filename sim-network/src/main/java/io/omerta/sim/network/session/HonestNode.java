@@ -15,10 +15,12 @@ final class HonestNode implements Machine {
     private final SessionWatch watch;
     private final Machine machine;
     private final SessionHost sessions;
+    private final boolean readsOldBlocks;
     private @Nullable Chain seen;
 
     /** @param sessions of the machine */
-    HonestNode(int node, Machine machine, SessionHost sessions, SessionWatch watch) {
+    HonestNode(int node, Machine machine, SessionHost sessions, SessionWatch watch, boolean readsOldBlocks) {
+        this.readsOldBlocks = readsOldBlocks;
         this.node = node;
         this.watch = watch;
         this.machine = machine;
@@ -32,13 +34,13 @@ final class HonestNode implements Machine {
         watch.pause(again);
         machine.on(nowNanos, input, effects);
         watch.pause(false);
-        showChain(again);
+        showChain(again, effects);
     }
 
     @Override
     public void onMessage(long nowNanos, int from, Parcel message, Effects effects) {
         machine.onMessage(nowNanos, from, message, effects);
-        showChain(false);
+        showChain(false, effects);
     }
 
     @Override
@@ -49,15 +51,19 @@ final class HonestNode implements Machine {
     @Override
     public void onTimer(long nowNanos, RunningTimers room, long timer, Effects effects) {
         machine.onTimer(nowNanos, room, timer, effects);
-        showChain(false);
+        showChain(false, effects);
     }
 
     @SuppressWarnings("ReferenceEquality") // a chain that has not grown is the same object
-    private void showChain(boolean again) {
+    private void showChain(boolean again, Effects effects) {
         Chain now = sessions.chain();
         if (now != seen) {
-            seen = now;
             watch.chainIs(node, now, again);
+            // A node with a journal may restart, and its rebuilt chain is then compared with this one.
+            if (!readsOldBlocks && !effects.keepsEntries()) {
+                sessions.keepOnlyChainHead();
+            }
+            seen = sessions.chain();
         }
     }
 }

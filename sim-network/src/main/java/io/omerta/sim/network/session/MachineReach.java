@@ -73,4 +73,9 @@ final class MachineReach implements SessionListener {
             openNanos.remove(session.session());
         }
     }
+
+    @Override
+    public void retire(Hash session) {
+        deleted.remove(session);
+    }
 }

@@ -36,6 +36,7 @@ final class SessionEndings implements SessionListener {
 
     private final IntPredicate honest;
     private final Map<Hash, String> reasons = new LinkedHashMap<>();
+    private final Map<String, Long> retired = new LinkedHashMap<>();
 
     SessionEndings(IntPredicate honest) {
         this.honest = honest;
@@ -57,7 +58,16 @@ final class SessionEndings implements SessionListener {
                 .map(reason -> Observation.count(
                         "sessions.ended." + reason.name().toLowerCase(Locale.ROOT),
                         "sessions that ended because " + reason.text,
-                        Collections.frequency(reasons.values(), reason.name())))
+                        retired.getOrDefault(reason.name(), 0L)
+                                + Collections.frequency(reasons.values(), reason.name())))
                 .toList();
+    }
+
+    @Override
+    public void retire(Hash session) {
+        String reason = reasons.remove(session);
+        if (reason != null) {
+            retired.merge(reason, 1L, Long::sum);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.wire.Hash;
 
 /** Sees what machines do at every node, honest or not; never changes anything. */
 @FunctionalInterface
@@ -13,4 +14,7 @@ public interface SessionListener {
      * @param timeNanos virtual time
      */
     void stepped(long timeNanos, int node, SessionKey session, MachineInput input, Outcome outcome);
+
+    /** A completed session will take no more steps, so its records can be folded into totals. */
+    default void retire(Hash session) {}
 }

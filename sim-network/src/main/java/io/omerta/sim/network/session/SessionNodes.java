@@ -65,7 +65,7 @@ final class SessionNodes implements MachineFactory {
         if (whole == null) {
             SessionHost sessions =
                     sessionsOnly.host(Self.of(self, population), UnaryOperator.identity(), watch.of(self));
-            return new HonestNode(self, sessions, sessions, watch);
+            return new HonestNode(self, sessions, sessions, watch, true);
         }
         WholePeers peers = whole;
         Peer peer = whole.peer(
@@ -76,7 +76,7 @@ final class SessionNodes implements MachineFactory {
                 statement -> peers.received(self, statement));
         whole.runs(self, peer);
         chains.runs(Self.of(self, population), peer.sessions());
-        return whole.connected(self, new HonestNode(self, peer, peer.sessions(), watch));
+        return whole.connected(self, new HonestNode(self, peer, peer.sessions(), watch, whole.readsOldBlocks()));
     }
 
     /** Of honest peers of version 2; what others write into their journals is their own affair. */

@@ -334,4 +334,11 @@ final class SessionOwners {
         }
         commands.give(node, command, delayNanos);
     }
+
+    /** A completed session will take no more steps. */
+    void retire(Hash session) {
+        allocated.remove(session);
+        ended.remove(session);
+        closed.remove(session);
+    }
 }

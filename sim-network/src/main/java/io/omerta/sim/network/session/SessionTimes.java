@@ -42,6 +42,7 @@ final class SessionTimes implements StepWatcher {
             new Milestone("failed_s", SessionStep::failsLock));
 
     private final Map<Hash, double[]> sessions = new LinkedHashMap<>();
+    private final List<double[]> rows = new ArrayList<>();
 
     @Override
     public Interest interest(String transaction, ActorModel role) {
@@ -59,6 +60,7 @@ final class SessionTimes implements StepWatcher {
         double[] row = sessions.computeIfAbsent(step.key().session(), any -> {
             double[] unknown = new double[2 + MILESTONES.size()];
             Arrays.fill(unknown, Double.NaN);
+            rows.add(unknown);
             return unknown;
         });
         row[party] = step.node();
@@ -73,6 +75,11 @@ final class SessionTimes implements StepWatcher {
     Records records() {
         List<String> columns = new ArrayList<>(List.of("consumer", "provider"));
         MILESTONES.forEach(milestone -> columns.add(milestone.column()));
-        return new Records("sessions", columns, sessions.values().toArray(double[][]::new));
+        return new Records("sessions", columns, rows.toArray(double[][]::new));
+    }
+
+    @Override
+    public void retire(Hash session) {
+        sessions.remove(session);
     }
 }

@@ -62,6 +62,7 @@ final class SessionWatch implements NodeLifecycle {
 
     private final List<SessionListener> listeners = new ArrayList<>();
     private final TransitionCounts transitions;
+    private final CompletedSessions completed = new CompletedSessions(this::retire);
     private boolean paused;
 
     /**
@@ -268,7 +269,16 @@ final class SessionWatch implements NodeLifecycle {
             for (int i = 0; i < listeners.size(); i++) {
                 listeners.get(i).stepped(now, node, key, step.input(), step.outcome());
             }
+            if (hasArrived && honest[node] && machine.state().terminal()) {
+                completed.ended(key, now);
+            }
         }
+    }
+
+    private void retire(Hash session) {
+        watchers.forEach(watcher -> watcher.retire(session));
+        listeners.forEach(listener -> listener.retire(session));
+        owners.retire(session);
     }
 
     /**

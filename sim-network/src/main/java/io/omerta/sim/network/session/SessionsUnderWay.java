@@ -58,4 +58,9 @@ final class SessionsUnderWay implements StepWatcher {
                         Double.POSITIVE_INFINITY),
                 endNanos);
     }
+
+    @Override
+    public void retire(Hash session) {
+        closed.remove(session);
+    }
 }

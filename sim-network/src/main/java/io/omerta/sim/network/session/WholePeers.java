@@ -61,6 +61,7 @@ final class WholePeers {
 
     private final List<byte[]> met;
     private final boolean startsWithHeads;
+    private final boolean readsOldBlocks;
     private final MachineReach reach;
     private final Map<List<TransactionSpec>, Programs> programs = new LinkedHashMap<>();
 
@@ -83,6 +84,7 @@ final class WholePeers {
         this.money = money;
         this.limits = limits(spec);
         this.startsWithHeads = spec.startsWithHeads();
+        this.readsOldBlocks = spec.readsOldBlocks();
         this.population = population;
         this.transactions = spec.protocol().known();
         this.overlay = overlay;
@@ -104,6 +106,10 @@ final class WholePeers {
                 spec.runsVersion(1) ? NodeGossip.LEGACY : spec.metered().gossip();
         PeerLimits limits = spec.isMetered() ? gossip.limits() : LIMITS;
         return limits.with(limits.sessions().withOpeningsGivingWay(spec.openingsGiveWay()));
+    }
+
+    boolean readsOldBlocks() {
+        return readsOldBlocks;
     }
 
     /** Whether they have money of version 2. */

@@ -445,6 +445,16 @@ public record SessionsSpec(
         return version == protocol.version() || (version == 1 && metered.fromNanos() > 0);
     }
 
+    /** Whether anything may read a chain below its head. The shipped transactions of protocol v2 only append. */
+    public boolean readsOldBlocks() {
+        return runsVersion(1)
+                || metered.gossip() != NodeGossip.STATEMENTS
+                || knowledge == Knowledge.CURRENT
+                || daily.compared()
+                || !faulty.isEmpty()
+                || !protocol.changes().filesOfVersion(2).isEmpty();
+    }
+
     /** Whether nodes start with the chain heads of the members that they have met. */
     public boolean startsWithHeads() {
         return runsVersion(1) || metered.gossip() == NodeGossip.LEGACY;

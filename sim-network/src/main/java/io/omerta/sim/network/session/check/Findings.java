@@ -25,7 +25,7 @@ public final class Findings {
     }
 
     /** So many more cases were found to be right. */
-    void held(long cases) {
+    public void held(long cases) {
         checked += cases;
     }
 

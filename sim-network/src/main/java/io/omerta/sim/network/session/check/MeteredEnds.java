@@ -105,4 +105,9 @@ public final class MeteredEnds implements SessionCheck {
             }
         }
     }
+
+    @Override
+    public void retire(Hash session) {
+        servedUntilNanos.remove(session);
+    }
 }

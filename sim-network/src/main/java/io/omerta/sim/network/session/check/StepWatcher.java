@@ -1,6 +1,7 @@
 package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.language.model.ActorModel;
+import io.omerta.protocol.wire.Hash;
 
 /** Looks at steps of honest machines, and changes nothing. */
 public interface StepWatcher {
@@ -14,4 +15,7 @@ public interface StepWatcher {
     }
 
     default void stepped(SessionStep step) {}
+
+    /** A completed session will take no more steps, so its records can be folded into totals. */
+    default void retire(Hash session) {}
 }

@@ -67,8 +67,8 @@ public final class LedgerAudit {
             convergence.update(kernel.now());
             charts.offer(() -> new LedgerCharts.Sample(
                     kernel.now(),
-                    sales.sum(sale -> sale.earnedMicros),
-                    sales.sum(sale -> sale.confirmedMicros),
+                    sales.toHonestConsumers().earnedCredits(),
+                    sales.toHonestConsumers().confirmedCredits(),
                     sales.unpaidByAttackers(),
                     differing(LedgerCharts.LEDGERS_MAX)));
         }
@@ -121,26 +121,20 @@ public final class LedgerAudit {
     }
 
     public List<Observation> observations() {
-        List<Sales.Sale> old = sales.all()
-                .filter(sale -> kernel.now() - sale.earnedNanos >= ACCEPTED_AFTER_NANOS)
-                .toList();
+        Sales.Totals old = sales.earnedBy(kernel.now() - ACCEPTED_AFTER_NANOS);
         List<Observation> seen = new ArrayList<>(losses.observations());
         seen.add(new Observation(
                 "books.accepted",
                 "earnings older than a day that other ledgers confirm, offline ones included",
                 "%",
-                100
-                        * old.stream()
-                                .mapToDouble(sale -> (double) sale.acceptedMicros)
-                                .sum()
-                        / old.stream()
-                                .mapToDouble(sale -> (double) sale.earnedMicros * sale.others)
-                                .sum()));
+                100 * old.accepted() / old.acceptable()));
         seen.add(new Observation(
                 "books.confirmed",
                 "honest earnings confirmed by every running node",
                 "%",
-                100 * (sales.sum(sale -> sale.confirmedMicros) / sales.sum(sale -> sale.earnedMicros))));
+                100
+                        * (sales.toHonestConsumers().confirmedCredits()
+                                / sales.toHonestConsumers().earnedCredits())));
         seen.add(new Observation(
                 "books.differing", "accounts on which running nodes differ at the end", "", differing(nodes.count())));
         seen.addAll(convergence.observations());

@@ -7,16 +7,21 @@ import io.omerta.protocol.money.Price;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.sim.network.session.check.SessionStep;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -53,10 +58,52 @@ final class Sales {
         }
     }
 
+    /** Totals are kept by both parties, because either may lose its disk later and stop counting as honest. */
+    record Pair(int provider, PeerId consumer) {}
+
+    /**
+     * Sums over sales, in micro-credits.
+     *
+     * @param acceptable what {@code accepted} would be if every other ledger confirmed all earnings
+     */
+    record Totals(long count, long earned, long confirmed, long unpaid, double accepted, double acceptable) {
+        static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0);
+
+        static Totals of(Sale sale) {
+            return new Totals(
+                    1,
+                    sale.earnedMicros,
+                    sale.confirmedMicros,
+                    Math.max(0, sale.servedMicros - sale.confirmedMicros),
+                    (double) sale.acceptedMicros,
+                    (double) sale.earnedMicros * sale.others);
+        }
+
+        Totals plus(Totals other) {
+            return new Totals(
+                    count + other.count,
+                    earned + other.earned,
+                    confirmed + other.confirmed,
+                    unpaid + other.unpaid,
+                    accepted + other.accepted,
+                    acceptable + other.acceptable);
+        }
+
+        double earnedCredits() {
+            return earned / 1e6;
+        }
+
+        double confirmedCredits() {
+            return confirmed / 1e6;
+        }
+    }
+
     private final AuditedNodes nodes;
     private final StatementReader reader;
     private final Map<Hash, Sale> all = new LinkedHashMap<>();
     private final Set<Sale> open = new LinkedHashSet<>();
+    private final Set<Hash> retired = new LinkedHashSet<>();
+    private final Map<Pair, Totals> folded = new LinkedHashMap<>();
 
     Sales(AuditedNodes nodes, StatementReader reader) {
         this.nodes = nodes;
@@ -120,24 +167,67 @@ final class Sales {
         return open;
     }
 
-    /** Without those of providers that have lost their disks since. */
+    /** Without folded ones, and those of providers that have lost their disks since. */
     Stream<Sale> all() {
         return all.values().stream().filter(sale -> nodes.isHonest(sale.provider));
     }
 
-    /** In credits, over the sales to honest consumers. */
-    double sum(ToLongFunction<Sale> micros) {
-        return all().filter(sale -> nodes.isHonest(sale.lock.account()))
-                        .mapToLong(micros)
-                        .sum()
-                / 1e6;
+    /** Its provider will take no more steps in a session. */
+    void retire(Hash session) {
+        if (all.containsKey(session)) {
+            retired.add(session);
+        }
+    }
+
+    /** Offers each retired sale once, when ledgers are no longer read for it. Returns those that were folded into totals. */
+    List<Sale> foldIf(Predicate<Sale> isDone) {
+        List<Sale> done = new ArrayList<>();
+        for (Iterator<Hash> sessions = retired.iterator(); sessions.hasNext(); ) {
+            Hash session = sessions.next();
+            Sale sale = Objects.requireNonNull(all.get(session));
+            if (!open.contains(sale)) {
+                sessions.remove();
+                if (isDone.test(sale)) {
+                    all.remove(session);
+                    folded.merge(new Pair(sale.provider, sale.lock.account()), Totals.of(sale), Totals::plus);
+                    done.add(sale);
+                }
+            }
+        }
+        return done;
+    }
+
+    /** The parties of folded sales whose providers are still honest. */
+    Stream<Pair> foldedPairs() {
+        return folded.keySet().stream().filter(pair -> nodes.isHonest(pair.provider));
+    }
+
+    long foldedCount() {
+        return totals(consumer -> true, sale -> false).count;
+    }
+
+    Totals toHonestConsumers() {
+        return totals(nodes::isHonest, sale -> true);
+    }
+
+    /** @param nanos at most a day ago, so that it covers all folded sales */
+    Totals earnedBy(long nanos) {
+        return totals(consumer -> true, sale -> sale.earnedNanos <= nanos);
     }
 
     /** In credits: VM time that faulty consumers have used, beyond what every running ledger confirms as paid. */
     double unpaidByAttackers() {
-        return all().filter(sale -> !nodes.isHonest(sale.lock.account()))
-                        .mapToLong(sale -> Math.max(0, sale.servedMicros - sale.confirmedMicros))
-                        .sum()
-                / 1e6;
+        return totals(consumer -> !nodes.isHonest(consumer), sale -> true).unpaid / 1e6;
+    }
+
+    private Totals totals(Predicate<PeerId> consumers, Predicate<Sale> unfolded) {
+        return Stream.concat(
+                        foldedPairs()
+                                .filter(pair -> consumers.test(pair.consumer))
+                                .map(pair -> folded.getOrDefault(pair, Totals.NONE)),
+                        all().filter(sale -> consumers.test(sale.lock.account()))
+                                .filter(unfolded)
+                                .map(Totals::of))
+                .reduce(Totals.NONE, Totals::plus);
     }
 }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,16 +34,27 @@ final class TrueLedger {
     private final Map<Hash, Entry> entries = new LinkedHashMap<>();
     private final Map<PeerId, MoneyLock> lastLocks = new LinkedHashMap<>();
     private final BitSet active = new BitSet();
+    private final Map<PeerId, ExpiredLocks> expired = new LinkedHashMap<>();
+
+    /** By node: what folded locks have paid and cost it, stamps aside. */
+    private final long[] foldedMicros;
+
+    private final Map<Integer, Long> shortestGraceDays = new LinkedHashMap<>();
 
     TrueLedger(AuditedNodes nodes, StatementReader reader) {
         this.nodes = nodes;
         this.terms = nodes.setup(0).terms();
         this.reader = reader;
+        this.foldedMicros = new long[nodes.count()];
     }
 
     void received(int node, Struct statement, long nowNanos) {
         if (StatementReader.isLock(statement)) {
             MoneyLock lock = reader.lock((Struct) statement.get(0));
+            ExpiredLocks old = expired.get(lock.account());
+            if (old != null && lock.startSeconds() <= old.lastStartSeconds && !entries.containsKey(lock.id())) {
+                return; // a folded lock, heard again
+            }
             entries.computeIfAbsent(lock.id(), id -> enter(lock, nowNanos))
                     .published
                     .holders
@@ -62,7 +74,10 @@ final class TrueLedger {
 
     private Entry enter(MoneyLock lock, long nowNanos) {
         lastLocks.put(lock.account(), lock);
-        parties(lock).forEach(active::set);
+        parties(lock).forEach(party -> {
+            active.set(party);
+            shortestGraceDays.merge(party, lock.graceSeconds() / MoneyTerms.DAY, Math::min);
+        });
         return new Entry(lock, new Publication(nowNanos, new BitSet()), new LinkedHashMap<>());
     }
 
@@ -80,12 +95,7 @@ final class TrueLedger {
 
     /** The shortest grace period of the locks that name a node. A consumer may give less than the terms allow. */
     long shortestGraceDays(int node) {
-        return entries.values().stream()
-                .map(Entry::lock)
-                .filter(lock -> parties(lock).anyMatch(party -> party == node))
-                .mapToLong(lock -> lock.graceSeconds() / MoneyTerms.DAY)
-                .min()
-                .orElse(0);
+        return shortestGraceDays.getOrDefault(node, 0L);
     }
 
     /** The newest lock of each account. */
@@ -116,28 +126,71 @@ final class TrueLedger {
         long now = nodes.clockSeconds(nowNanos);
         long[] free = new long[nodes.count()];
         Arrays.setAll(free, node -> terms.grantsMicros().getOrDefault(nodes.peer(node), 0L));
+        if (!among.isEmpty()) {
+            Arrays.setAll(free, node -> free[node] + foldedMicros[node]);
+            expired.forEach((account, old) -> add(free, account, -old.heldStamps(now) * terms.stampMicros()));
+        }
         for (Entry entry : entries.values()) {
             MoneyLock lock = entry.lock;
             if (entry.published.holders.intersects(among)) {
                 long paid = claimedMicros(lock.id(), nowNanos, among);
                 boolean isOver = now > lock.deadlineSeconds()
                         || claims(entry, nowNanos, among).anyMatch(Claim::isLast);
-                long fees = lock.feesMicros(terms);
+                pay(free, lock, paid);
                 add(
                         free,
                         lock.account(),
-                        -(isOver ? paid : lock.amountMicros())
-                                - fees
-                                - (lock.holdsStamp(now) ? terms.stampMicros() : 0));
-                add(free, lock.provider(), paid);
-                lock.witnesses().forEach(witness -> add(free, witness, terms.feeMicros()));
-                long ofMeters = fees - terms.feeMicros() * lock.witnesses().size();
-                lock.meters()
-                        .forEach(meter ->
-                                add(free, meter, ofMeters / lock.meters().size()));
+                        (isOver ? 0 : paid - lock.amountMicros()) - (lock.holdsStamp(now) ? terms.stampMicros() : 0));
             }
         }
         return free;
+    }
+
+    private void pay(long[] balances, MoneyLock lock, long paidMicros) {
+        long fees = lock.feesMicros(terms);
+        add(balances, lock.account(), -paidMicros - fees);
+        add(balances, lock.provider(), paidMicros);
+        lock.witnesses().forEach(witness -> add(balances, witness, terms.feeMicros()));
+        long ofMeters = fees - terms.feeMicros() * lock.witnesses().size();
+        lock.meters()
+                .forEach(meter -> add(balances, meter, ofMeters / lock.meters().size()));
+    }
+
+    /**
+     * Replaces the expired lock of a completed session by totals. Refuses unless every honest node has received it and its highest
+     * claim: otherwise the balances depend on who is online.
+     */
+    boolean fold(Hash id, long nowNanos) {
+        Entry entry = entries.get(id);
+        if (entry == null) {
+            return false;
+        }
+        MoneyLock lock = entry.lock;
+        BitSet lacking = new BitSet();
+        IntStream.range(0, nodes.count()).filter(nodes::isHonest).forEach(lacking::set);
+        if (!lacking.stream().allMatch(entry.published.holders::get)) {
+            return false;
+        }
+        long paid = claimedMicros(id, nowNanos, lacking);
+        entry.claims.forEach((claim, published) -> {
+            if (claim.worthMicros(lock.amountMicros()) == paid) {
+                lacking.andNot(published.holders);
+            }
+        });
+        if (!lacking.isEmpty()) {
+            return false;
+        }
+        entries.remove(id);
+        pay(foldedMicros, lock, paid);
+        BitSet named = new BitSet();
+        parties(lock).forEach(named::set);
+        expired.computeIfAbsent(lock.account(), account -> new ExpiredLocks())
+                .add(lock, nodes.node(lock.provider()), named, costMicros(lock), nodes.clockSeconds(nowNanos));
+        return true;
+    }
+
+    private long costMicros(MoneyLock lock) {
+        return lock.amountMicros() + lock.feesMicros(terms) + terms.stampMicros();
     }
 
     private void add(long[] balances, PeerId account, long micros) {
@@ -153,6 +206,7 @@ final class TrueLedger {
         long since = nodes.clockSeconds(sinceNanos);
         long soon = nodes.clockSeconds(nowNanos + Connectivity.PERIOD_NANOS);
         BitSet unsettled = new BitSet();
+        expired.values().forEach(old -> old.markFreed(since, soon, unsettled));
         for (Entry entry : entries.values()) {
             MoneyLock lock = entry.lock;
             if (entry.published.atNanos > sinceNanos
@@ -178,23 +232,27 @@ final class TrueLedger {
             return disputed;
         }
         long[] locked = new long[nodes.count()];
-        entries.values()
-                .forEach(entry -> add(
-                        locked,
-                        entry.lock.account(),
-                        entry.lock.amountMicros() + entry.lock.feesMicros(terms) + terms.stampMicros()));
+        entries.values().forEach(entry -> add(locked, entry.lock.account(), costMicros(entry.lock)));
+        expired.forEach((account, old) -> add(locked, account, old.lockedMicros));
+        Predicate<PeerId> paysDisputed = account -> !nodes.isHonest(account)
+                || (disputed.get(nodes.node(account))
+                        && locked[nodes.node(account)] > terms.grantsMicros().getOrDefault(account, 0L));
         int before;
         do {
             before = disputed.cardinality();
+            expired.forEach((account, old) -> {
+                if (paysDisputed.test(account)) {
+                    disputed.or(old.parties);
+                } else if (!old.providers.stream().allMatch(nodes::isHonest)) {
+                    disputed.set(nodes.node(account));
+                }
+            });
             for (Entry entry : entries.values()) {
                 MoneyLock lock = entry.lock;
-                int payer = nodes.node(lock.account());
-                if (!nodes.isHonest(lock.account())
-                        || (disputed.get(payer)
-                                && locked[payer] > terms.grantsMicros().getOrDefault(lock.account(), 0L))) {
+                if (paysDisputed.test(lock.account())) {
                     parties(lock).forEach(disputed::set);
                 } else if (!nodes.isHonest(lock.provider())) {
-                    disputed.set(payer);
+                    disputed.set(nodes.node(lock.account()));
                 }
             }
         } while (disputed.cardinality() > before);
