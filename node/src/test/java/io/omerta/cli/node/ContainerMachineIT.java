@@ -87,10 +87,7 @@ class ContainerMachineIT {
             network.start("ann");
             network.join("bob", "ann");
             ImageStore images = new ImageStore(network.folder("bob").images());
-            for (Image.Part part : small.parts()) {
-                images.add(part.role(), Guests.store().file(part));
-            }
-            images.name("small", small);
+            ClientTools.addSmallImage(network.folder("bob"));
             machine("run").refused("COMMAND is missing");
             machine("run", "--image", "./app.tar").refused("--oci FILE");
 
@@ -112,6 +109,13 @@ class ContainerMachineIT {
         }
     }
 
+    /** A layer with this computer's Perl, which GNU parallel needs on the other side. */
+    private byte[] perl() throws Exception {
+        Guests.program("parallel", "parallel");
+        run(List.of("sh", "-c", "tar -chf perl.tar $(ldd /usr/bin/perl | grep -o '/[^ ]*') -C /usr bin/perl"));
+        return Files.readAllBytes(folder.resolve("perl.tar"));
+    }
+
     private void usePulledImage(String busybox) throws Exception {
         TestImage image = new TestImage(
                 Map.of("User", "web", "WorkingDir", "/srv/my app", "Env", List.of("PATH=/opt:/bin", "MODE=it's $x=1")),
@@ -121,7 +125,8 @@ class ContainerMachineIT {
                         "opt/report=" + REPORT,
                         "etc/passwd=web:x:33:34::/home/web:/bin/false\n",
                         "etc/group=staff:x:50:web\n",
-                        "etc/nsswitch.conf=passwd: compat\n"));
+                        "etc/nsswitch.conf=passwd: compat\n"),
+                perl());
         String reference;
         String id;
         try (MockRegistry registry = new MockRegistry(image)) {
@@ -144,6 +149,19 @@ class ContainerMachineIT {
         Files.writeString(folder.resolve("batch"), "get \"/srv/my app/sent\" one\nget renamed.txt/file two\n");
         run(List.of("sftp", "-F", "config", "-b", "batch", host));
         assertEquals("content\ncontent\n", run(List.of("cat", "one", "two")));
+        assertEquals(
+                "it's $x=1|/srv/my app|/home/web|33|34 50|b c\n",
+                run(List.of(
+                        "env",
+                        "PARALLEL_HOME=" + Files.createDirectory(folder.resolve("parallel")),
+                        "parallel",
+                        "--ssh",
+                        "ssh -F config",
+                        "--sshlogin",
+                        "1/" + host,
+                        "report",
+                        ":::",
+                        "b c")));
         machine("release", id).succeeded();
     }
 }

@@ -1,0 +1,105 @@
+package io.omerta.cli.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.omerta.cli.Omerta;
+import io.omerta.cli.Transcript;
+import io.omerta.node.machine.Guests;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Prints the CPU time per task on a real guest. */
+@EnabledIfSystemProperty(named = "omerta.machines", matches = "all")
+class JobCostsIT {
+    private static final int TASKS = 30;
+
+    @TempDir
+    Path folder;
+
+    private LocalNetwork network;
+
+    @BeforeEach
+    void start() throws Exception {
+        Guests.qemu();
+        network = new LocalNetwork(folder);
+        network.create("ann", "init");
+        network.configure("ann", "{kind: qemu, count: 1, price: 0}");
+        network.spawn("ann", omerta("node start --data " + folder.resolve("ann")));
+        network.create("bob", "join", network.invite("ann"));
+        ClientTools.addSmallImage(network.folder("bob"));
+        network.spawn("bob", omerta("node start --data " + folder.resolve("bob")));
+    }
+
+    @AfterEach
+    void stop() {
+        if (network != null) {
+            network.close();
+        }
+    }
+
+    private static List<String> omerta(String line) {
+        List<String> words = new ArrayList<>(LocalNetwork.java(
+                "-Xmx384m",
+                "-XX:TieredStopAtLevel=4",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Omerta.class.getName()));
+        words.addAll(List.of(line.split(" ")));
+        return words;
+    }
+
+    private String job(String options) {
+        Transcript said = Transcript.ofFiles();
+        assertEquals(
+                0,
+                Omerta.run(
+                        said.terminal(),
+                        ("swarm run --data ~/bob --machines 1 --allow none " + options)
+                                .replace("~", folder.toString())
+                                .split(" ")),
+                said::err);
+        return said.out();
+    }
+
+    private static double cpuSeconds(String program) {
+        return ProcessHandle.current()
+                        .descendants()
+                        .map(ProcessHandle::info)
+                        .filter(each -> each.command().orElse("").contains(program))
+                        .mapToLong(each -> each.totalCpuDuration().orElseThrow().toMillis())
+                        .sum()
+                / 1e3;
+    }
+
+    private void awaitTask(Future<String> job, int task) throws InterruptedException {
+        while (!job.isDone() && !Files.exists(folder.resolve("out/" + task + ".out"))) {
+            Thread.sleep(100);
+        }
+    }
+
+    @Test
+    void emptyTasks() throws Exception {
+        CompletableFuture<String> job =
+                CompletableFuture.supplyAsync(() -> job("--out ~/out --count " + (TASKS + 7) + " true"));
+        awaitTask(job, 4);
+        double guest = cpuSeconds("qemu");
+        double nodes = cpuSeconds("java");
+        long began = System.nanoTime();
+        awaitTask(job, 4 + TASKS);
+        System.out.printf(
+                "per task: guest %.2f CPU s, nodes %.2f CPU s, %.2f s elapsed%n",
+                (cpuSeconds("qemu") - guest) / TASKS,
+                (cpuSeconds("java") - nodes) / TASKS,
+                (System.nanoTime() - began) / 1e9 / TASKS);
+        job.get();
+    }
+}
