@@ -36,6 +36,11 @@ class ArchitectureTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> sharedAndV2CodeNeverImportV1() {
+        return VersionSeam.rules().stream().map(ArchitectureTest::test);
+    }
+
+    @TestFactory
     Stream<DynamicTest> modulesImportOnlyWhatTheyMay() {
         return new ModuleArrows("io.omerta").rules().stream().map(ArchitectureTest::test);
     }

@@ -64,6 +64,16 @@ record ModuleArrows(String root) {
             "org.bouncycastle",
             "com.fasterxml.jackson.core");
 
+    /** Offered entry points, which keep their package and call the subpackages that use its records. */
+    private static final DescribedPredicate<JavaClass> ENTRY_CLASSES =
+            named("ScenarioRun", "ScenarioReplication", "KnownReplications", "RentedMachines");
+
+    /** These top-level classes and those nested in them. */
+    static DescribedPredicate<JavaClass> named(String... names) {
+        return DescribedPredicate.describe("are named " + List.of(names), type -> List.of(names)
+                .contains(type.getName().replaceAll(".*\\.|\\$.*", "")));
+    }
+
     /** One rule for each module, then one that leaves no class outside the modules. */
     List<ArchRule> rules() {
         List<ArchRule> rules = new ArrayList<>();
@@ -84,6 +94,9 @@ record ModuleArrows(String root) {
                 .matching(root + ".(**)")
                 .should()
                 .beFreeOfCycles()
+                .ignoreDependency(
+                        ENTRY_CLASSES,
+                        JavaClass.Predicates.resideInAnyPackage(root + ".scenarios.run..", root + ".node.rent.."))
                 .as("packages do not form cycles")
                 .allowEmptyShould(true));
         return rules;

@@ -46,6 +46,16 @@ class RulesCanFailTest {
     }
 
     @Test
+    void eachSeamRuleFlagsSharedCodeAndNoAdapter() {
+        JavaClasses seam = new ClassFileImporter().importPackages(VIOLATIONS + "seam");
+        for (ArchRule rule : VersionSeam.rules()) {
+            List<String> details = violations(rule, seam);
+            assertEquals(1, details.size(), details::toString);
+            assertTrue(details.get(0).contains(".Shared."), details::toString);
+        }
+    }
+
+    @Test
     void arrowRulesFlagNothingElse() {
         long flagged = new ModuleArrows(VIOLATIONS + "arrows")
                 .rules().stream()

@@ -1,5 +1,6 @@
 package io.omerta.compatibility;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Describes a type as lines of text, such that a compatible change only adds lines. */
 final class ApiSignatures {
@@ -42,6 +44,7 @@ final class ApiSignatures {
                                 .<Member>flatMap(owner -> Stream.concat(
                                         Stream.of(owner.getDeclaredMethods()), Stream.of(owner.getDeclaredFields()))))
                 .filter(member -> isVisible(member.getModifiers()) && !member.isSynthetic())
+                .filter(member -> !isInternal((AnnotatedElement) member))
                 .forEach(member -> lines.add(signature(member)));
         if (!Modifier.isFinal(type.getModifiers()) && !type.isSealed()) {
             // One line for all, since one more abstract method breaks every implementation.
@@ -117,5 +120,10 @@ final class ApiSignatures {
 
     private static boolean isVisible(int modifiers) {
         return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+    }
+
+    private static boolean isInternal(AnnotatedElement member) {
+        API mark = member.getAnnotation(API.class);
+        return mark != null && mark.status() == API.Status.INTERNAL;
     }
 }

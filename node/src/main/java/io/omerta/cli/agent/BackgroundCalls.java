@@ -2,7 +2,7 @@ package io.omerta.cli.agent;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.rent.GuestCommand;
+import io.omerta.node.rent.shell.GuestCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;

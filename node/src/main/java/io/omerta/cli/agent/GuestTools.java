@@ -1,9 +1,9 @@
 package io.omerta.cli.agent;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.omerta.node.rent.GuestCommand;
-import io.omerta.node.rent.GuestFiles;
 import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.rent.shell.GuestCommand;
+import io.omerta.node.rent.shell.GuestFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

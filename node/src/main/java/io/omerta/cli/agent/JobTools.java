@@ -4,10 +4,10 @@ import static io.omerta.cli.swarm.ResultFiles.copyAll;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.rent.DeskClient;
-import io.omerta.node.rent.GuestCommand;
 import io.omerta.node.rent.RentException;
-import io.omerta.node.rent.Uninterrupted;
+import io.omerta.node.rent.shell.GuestCommand;
+import io.omerta.node.rent.shell.Uninterrupted;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.JobFolder;
 import io.omerta.node.swarm.JobOrder;

@@ -2,11 +2,11 @@ package io.omerta.cli.agent;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.rent.GuestCommand;
-import io.omerta.node.rent.GuestFiles;
-import io.omerta.node.rent.OutputEnds;
 import io.omerta.node.rent.RentedMachines;
-import io.omerta.node.rent.Uninterrupted;
+import io.omerta.node.rent.shell.GuestCommand;
+import io.omerta.node.rent.shell.GuestFiles;
+import io.omerta.node.rent.shell.OutputEnds;
+import io.omerta.node.rent.shell.Uninterrupted;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;

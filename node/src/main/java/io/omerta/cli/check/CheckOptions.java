@@ -2,10 +2,10 @@ package io.omerta.cli.check;
 
 import io.omerta.cli.files.OmtFiles;
 import io.omerta.cli.files.OmtRoot;
-import io.omerta.protocol.explore.Bounds;
-import io.omerta.protocol.explore.Faults;
-import io.omerta.protocol.explore.ParameterText;
-import io.omerta.protocol.explore.Setup;
+import io.omerta.protocol.explore.setup.Bounds;
+import io.omerta.protocol.explore.setup.Faults;
+import io.omerta.protocol.explore.setup.ParameterText;
+import io.omerta.protocol.explore.setup.Setup;
 import io.omerta.protocol.language.check.CheckedProtocol;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.model.ProtocolModel;

@@ -1,7 +1,7 @@
 package io.omerta.cli.check;
 
-import io.omerta.protocol.explore.Counterexample;
 import io.omerta.protocol.explore.Report;
+import io.omerta.protocol.explore.trace.Counterexample;
 import io.omerta.scenarios.data.TriesCsv;
 import io.omerta.sim.record.Outcome;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.omerta.cli.check;
 
 import io.omerta.node.file.FileTrouble;
-import io.omerta.protocol.explore.Counterexample;
+import io.omerta.protocol.explore.trace.Counterexample;
 import io.omerta.reports.WholeFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;

@@ -16,7 +16,7 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.session.SessionFounding;
 import io.omerta.sim.network.workload.MembersSpec;

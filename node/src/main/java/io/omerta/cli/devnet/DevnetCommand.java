@@ -17,7 +17,7 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.warning.Warnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

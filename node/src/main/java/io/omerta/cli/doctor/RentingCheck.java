@@ -7,7 +7,7 @@ import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineTrial;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.Scopes;
-import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -18,10 +18,10 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Variant;
-import io.omerta.scenarios.run.IdleSettings;
 import io.omerta.scenarios.run.KnownReplications;
-import io.omerta.scenarios.run.UnmeasuredMetric;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.model.UnmeasuredMetric;
+import io.omerta.scenarios.run.warning.UnusedSettings;
+import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ public final class HuntCommand implements Callable<Integer> {
         if (Hunt.injectsFaults(scenario)) {
             terminal.err().println("faults: " + faults);
         }
-        IdleSettings.of(scenario).forEach(terminal.err()::println);
+        UnusedSettings.of(scenario).forEach(terminal.err()::println);
         if (scenario.swarm() != null
                 || scenario.variants().stream().anyMatch(each -> each.scenario().swarm() != null)) {
             terminal.err()

@@ -13,7 +13,7 @@ import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.hunt.Trials;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
-import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.RootDisk;
 import io.omerta.node.machine.SmallImage;
 import io.omerta.node.platform.Architecture;
-import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.omerta.cli.machine;
 
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
-import io.omerta.node.rent.PortPipe;
+import io.omerta.node.rent.socket.PortPipe;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -3,7 +3,7 @@ package io.omerta.cli.machine;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

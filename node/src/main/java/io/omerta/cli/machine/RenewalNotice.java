@@ -1,7 +1,7 @@
 package io.omerta.cli.machine;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.socket.DeskClient;
 import java.util.Optional;
 
 /** What the owner of a VM has to know about its next renewal, from an entry of the list of rented VMs. */

@@ -1,6 +1,6 @@
 package io.omerta.cli.machine;
 
-import io.omerta.node.rent.PortPipe;
+import io.omerta.node.rent.socket.PortPipe;
 import java.io.IOException;
 
 /** The {@code ProxyCommand} for hosts named {@code ID.omerta}. It starts for every connection, so it loads few classes. */

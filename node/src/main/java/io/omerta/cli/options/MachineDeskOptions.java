@@ -2,8 +2,8 @@ package io.omerta.cli.options;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.rent.DeskClient;
 import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import java.io.IOException;

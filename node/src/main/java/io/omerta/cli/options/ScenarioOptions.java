@@ -8,7 +8,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.RunCommandLine;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.io.IOException;
 import java.nio.file.Files;

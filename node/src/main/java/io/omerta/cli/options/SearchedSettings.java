@@ -1,9 +1,9 @@
 package io.omerta.cli.options;
 
-import io.omerta.scenarios.load.JointChanges;
+import io.omerta.scenarios.load.override.JointChanges;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import io.omerta.sim.agents.search.SearchSpec;
 import java.util.LinkedHashMap;
 import java.util.List;

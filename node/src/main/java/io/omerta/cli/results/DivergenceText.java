@@ -1,8 +1,8 @@
 package io.omerta.cli.results;
 
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.scenarios.run.RunComparison;
-import io.omerta.scenarios.run.TracedEvent;
+import io.omerta.scenarios.run.compare.RunComparison;
+import io.omerta.scenarios.run.compare.TracedEvent;
 import org.jspecify.annotations.Nullable;
 
 /** Shows where two runs part. */

@@ -6,7 +6,7 @@ import io.omerta.node.file.FileTrouble;
 import io.omerta.reports.RunReport;
 import io.omerta.reports.data.ResultFile;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;

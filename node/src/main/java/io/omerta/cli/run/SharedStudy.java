@@ -1,8 +1,8 @@
 package io.omerta.cli.run;
 
 import io.omerta.node.file.FileTrouble;
-import io.omerta.scenarios.load.PluginFolder;
 import io.omerta.scenarios.load.ShippedFiles;
+import io.omerta.scenarios.load.plugin.PluginFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;

@@ -12,7 +12,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.RunCommandLine;
-import io.omerta.scenarios.run.RunDirectory;
+import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.suite.SuiteReport;
 import io.omerta.scenarios.suite.SuiteReport.Member;
 import io.omerta.sim.record.RunResult;

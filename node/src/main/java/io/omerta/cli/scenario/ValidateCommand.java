@@ -5,10 +5,10 @@ import io.omerta.cli.options.SearchedSettings;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.EarlyRefusal;
-import io.omerta.scenarios.run.HeapEstimate;
-import io.omerta.scenarios.run.IdleSettings;
-import io.omerta.scenarios.run.VersionNote;
+import io.omerta.scenarios.run.execute.EarlyRefusal;
+import io.omerta.scenarios.run.execute.HeapEstimate;
+import io.omerta.scenarios.run.warning.UnusedSettings;
+import io.omerta.scenarios.run.warning.VersionNote;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,7 +54,7 @@ public final class ValidateCommand implements Callable<Integer> {
             scenario.notes().facts().forEach((label, text) -> terminal.out().println("  " + label + ": " + text));
             VersionNote.warnings(scenario).forEach(warning -> terminal.out().println("  " + warning));
             HeapEstimate.shortage(scenario).ifPresent(why -> terminal.out().println("  Warning: " + why));
-            IdleSettings.of(scenario).forEach(warning -> terminal.out().println("  " + warning));
+            UnusedSettings.of(scenario).forEach(warning -> terminal.out().println("  " + warning));
         }
         return CliExit.HELD.code();
     }

@@ -8,7 +8,7 @@ import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.process.EndHook;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.swarm.TaskPlan;
 import io.omerta.node.wallet.Amount;

@@ -1,7 +1,7 @@
 package io.omerta.cli.terminal;
 
 import io.omerta.scenarios.run.RunContext;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.warning.Warnings;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;

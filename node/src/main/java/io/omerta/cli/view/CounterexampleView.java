@@ -1,9 +1,9 @@
 package io.omerta.cli.view;
 
-import io.omerta.protocol.explore.ToldRun;
-import io.omerta.protocol.explore.ToldRun.ToldLetter;
-import io.omerta.protocol.explore.ToldRun.ToldReaction;
-import io.omerta.protocol.explore.ToldRun.ToldStep;
+import io.omerta.protocol.explore.trace.ToldRun;
+import io.omerta.protocol.explore.trace.ToldRun.ToldLetter;
+import io.omerta.protocol.explore.trace.ToldRun.ToldReaction;
+import io.omerta.protocol.explore.trace.ToldRun.ToldStep;
 import io.omerta.reports.view.Recording;
 import java.util.ArrayDeque;
 import java.util.Collections;

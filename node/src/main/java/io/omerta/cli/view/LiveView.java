@@ -21,7 +21,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.reports.view.Recording;
 import io.omerta.reports.view.Stretch;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.run.SeenSteps;
+import io.omerta.scenarios.run.view.SeenSteps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.omerta.cli.terminal.ShownProgress;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.reports.view.Stretch;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.ReplicationView;
+import io.omerta.scenarios.run.view.ReplicationView;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.omerta.node.guest.Frames;
-import io.omerta.node.guest.GuestCard;
+import io.omerta.node.guest.VirtualNic;
 import io.omerta.node.stream.Reason;
 import io.omerta.node.stream.Stream;
 import io.omerta.node.tunnel.Tunnels;
@@ -40,7 +40,7 @@ public final class CardSocket implements Tunnels.Worker {
     private static final int FRAME_BYTES_MAX = 65_534;
 
     private final Frames frames = new Frames();
-    private final GuestCard card;
+    private final VirtualNic card;
     private final Function<byte[], Optional<byte[][]>> signing;
     private final Runnable ended;
     private final Tunnels.Line line;
@@ -61,7 +61,7 @@ public final class CardSocket implements Tunnels.Worker {
             Path file,
             Function<byte[], Optional<byte[][]>> signing,
             Runnable ended) {
-        this.card = new GuestCard(order.address(), frames, new SecureRandom()::nextInt);
+        this.card = new VirtualNic(order.address(), frames, new SecureRandom()::nextInt);
         card.onDrop(fault -> tunnels.traffic().drop("frame_" + fault.name().toLowerCase(Locale.ROOT)));
         this.signing = signing;
         this.ended = ended;

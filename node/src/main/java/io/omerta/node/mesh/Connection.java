@@ -36,7 +36,7 @@ final class Connection {
     final TokenBucket favours;
 
     /** How the peer is reached if not simply at its address. */
-    final Passage passage;
+    final HolePuncher passage;
 
     private final MeshContext context;
     private final MessageHandler handler;
@@ -46,7 +46,7 @@ final class Connection {
     private final Attempts attempts;
     private final SessionPair sessions;
     private final FrameSender frames;
-    private final Pulse pulse;
+    private final PeerLiveness pulse;
     private final Path path;
     private final FrameReader reader;
     private final Rebuffs rebuffs = new Rebuffs();
@@ -79,11 +79,11 @@ final class Connection {
         this.handshakes = new TokenBucket(HANDSHAKES_PER_SECOND, NANOSECONDS.toMillis(now));
         this.announcements = new TokenBucket(ANNOUNCEMENTS_PER_SECOND, NANOSECONDS.toMillis(now));
         this.favours = new TokenBucket(FAVOURS_PER_SECOND, NANOSECONDS.toMillis(now));
-        this.passage = new Passage(context, traversal, this, now);
+        this.passage = new HolePuncher(context, traversal, this, now);
         this.attempts = new Attempts(context, now);
         this.sessions = new SessionPair(context);
         this.frames = new FrameSender(context, sessions);
-        this.pulse = new Pulse(now);
+        this.pulse = new PeerLiveness(now);
         this.path = new Path(context, sessions, frames, reachability, pulse);
         this.reader = new FrameReader(context, this, handler, frames, inbox, outbox);
         this.lookAfterAt = now;

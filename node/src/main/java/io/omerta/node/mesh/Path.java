@@ -12,10 +12,10 @@ final class Path {
     private final SessionPair sessions;
     private final FrameSender frames;
     private final Reachability reachability;
-    private final Pulse pulse;
+    private final PeerLiveness pulse;
     private final PathSize size;
 
-    Path(MeshContext context, SessionPair sessions, FrameSender frames, Reachability reachability, Pulse pulse) {
+    Path(MeshContext context, SessionPair sessions, FrameSender frames, Reachability reachability, PeerLiveness pulse) {
         this.context = context;
         this.sessions = sessions;
         this.frames = frames;

@@ -17,7 +17,7 @@ final class Rebuffs {
     /** The peer has said good-bye; gives for how long it is to be left alone. */
     long dismissed(long now) {
         count = now - cameAt < AT_ONCE ? Math.min(count + 1, Short.SIZE) : 0;
-        return Math.min(WAIT_MAX, Pulse.PING_AGAIN << Math.max(0, count - 1));
+        return Math.min(WAIT_MAX, PeerLiveness.PING_AGAIN << Math.max(0, count - 1));
     }
 
     /** Whether the last visit ended so, and the next one is not overdue. */

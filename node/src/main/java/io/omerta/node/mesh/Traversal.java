@@ -12,10 +12,10 @@ import java.util.TreeSet;
 
 /**
  * What it takes to reach peers behind routers: knowing what stands before this node, having relays that others can use to
- * reach it, and a {@link Passage} to each peer.
+ * reach it, and a {@link HolePuncher} to each peer.
  */
 final class Traversal {
-    /** The first of the sockets that a {@link Passage} opens. */
+    /** The first of the sockets that a {@link HolePuncher} opens. */
     static final int FIRST_SOCKET = 3;
 
     private static final long SECOND = 1_000_000_000L;
@@ -30,8 +30,8 @@ final class Traversal {
     private final Connections connections;
     private final RelayDesk desk;
     private final RelayClient client;
-    private final Detection ipv4;
-    private final Detection ipv6;
+    private final NatDetector ipv4;
+    private final NatDetector ipv6;
     private List<InetSocketAddress> local = List.of();
     private long wakeAt;
     private long hurriedUntil;
@@ -42,15 +42,15 @@ final class Traversal {
         this.connections = connections;
         this.desk = new RelayDesk(context, connections.all());
         this.client = new RelayClient(context, connections.all(), neighbourhood);
-        this.ipv4 = new Detection(now);
-        this.ipv6 = new Detection(now);
+        this.ipv4 = new NatDetector(now);
+        this.ipv6 = new NatDetector(now);
     }
 
     RelayDesk desk() {
         return desk;
     }
 
-    private Detection detection(InetSocketAddress address) {
+    private NatDetector detection(InetSocketAddress address) {
         return address.getAddress() instanceof Inet4Address ? ipv4 : ipv6;
     }
 
@@ -101,7 +101,7 @@ final class Traversal {
         return has(ipv4, true, now) != has(ipv6, false, now);
     }
 
-    private boolean has(Detection family, boolean isIpv4, long now) {
+    private boolean has(NatDetector family, boolean isIpv4, long now) {
         return family.isSeen(now)
                 || local.stream()
                         .anyMatch(address ->
@@ -234,7 +234,7 @@ final class Traversal {
     }
 
     /** Asks a peer to have this node called, if it is not known what is let in. */
-    private void checkFilter(Detection detection, boolean isIpv4, long now) {
+    private void checkFilter(NatDetector detection, boolean isIpv4, long now) {
         if (!detection.wantsCheck(now)) {
             return;
         }

@@ -9,9 +9,9 @@ import io.omerta.protocol.chain.InMemoryJournal;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.HostLimits;
 import io.omerta.protocol.host.Input;
+import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.Recall;
-import io.omerta.protocol.peer.Recollection;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -36,7 +36,7 @@ final class Inquiry implements AutoCloseable {
     private final CompletableFuture<Finding> finding = new CompletableFuture<>();
     private final Function<List<byte[]>, CompletableFuture<Boolean>> areOfAnother;
     private final PeerNumbers numbers;
-    private final Recollection recollection;
+    private final ChainRecovery recollection;
     private final LiveHost host;
     private volatile boolean isAnswered;
 
@@ -48,13 +48,13 @@ final class Inquiry implements AutoCloseable {
             NodeIdentity identity,
             Chain chain,
             Function<List<byte[]>, CompletableFuture<Boolean>> areOfAnother,
-            Recollection.Patience patience,
+            ChainRecovery.Patience patience,
             HostClock clock,
             Link link,
             HostListener failed) {
         this.areOfAnother = areOfAnother;
         this.numbers = new PeerNumbers(identity.peerId(), NEIGHBOURS_MAX);
-        this.recollection = new Recollection(new Recollection.Setup(
+        this.recollection = new ChainRecovery(new ChainRecovery.Setup(
                 identity, chain, false, numbers, asker -> new Recall.Answer(null, List.of()), patience));
         this.host = LiveHost.start(
                 new LiveHost.Setup(

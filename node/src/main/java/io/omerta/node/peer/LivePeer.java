@@ -22,13 +22,13 @@ import io.omerta.protocol.money.node.MoneyChoices;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.peer.AddressBook;
+import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.Recall;
-import io.omerta.protocol.peer.Recollection;
 import io.omerta.protocol.peer.RestoredJournal;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
@@ -49,7 +49,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of a peer on a host and a link. It may begin by listening: then a {@link Recollection} runs in its place for a while.
+ * One life of a peer on a host and a link. It may begin by listening: then a {@link ChainRecovery} runs in its place for a while.
  */
 public final class LivePeer implements AutoCloseable {
     /**
@@ -195,10 +195,10 @@ public final class LivePeer implements AutoCloseable {
      */
     public record Caution(
             boolean isCopy,
-            Recollection.Patience patience,
+            ChainRecovery.Patience patience,
             BooleanSupplier isClockConfirmed,
-            Consumer<Recollection> begun,
-            Consumer<Recollection> forked) {}
+            Consumer<ChainRecovery> begun,
+            Consumer<ChainRecovery> forked) {}
 
     /** Peers whose numbers are remembered. */
     private static final int NUMBERS_MAX = 1 << 16;
@@ -217,7 +217,7 @@ public final class LivePeer implements AutoCloseable {
      * @param peer acts, or is what the past has left, for others to look at
      * @param recollection runs in place of the peer, or null
      */
-    private record Life(Peer peer, LiveHost host, @Nullable Recollection recollection) {
+    private record Life(Peer peer, LiveHost host, @Nullable ChainRecovery recollection) {
         <T> T answer(Function<Peer, T> question) {
             synchronized (peer) {
                 return question.apply(peer);
@@ -292,8 +292,8 @@ public final class LivePeer implements AutoCloseable {
     private Life listening(Caution caution) {
         Peer past = new Peer(unrecorded(), PeerObserver.none());
         past.on(ports.clock().wallNanos(), new Input.Start(ports.journal().readAll()), new NoEffects());
-        Recollection recollection = new Recollection(
-                new Recollection.Setup(
+        ChainRecovery recollection = new ChainRecovery(
+                new ChainRecovery.Setup(
                         self.identity(),
                         past.chain(),
                         caution.isCopy(),
@@ -343,9 +343,9 @@ public final class LivePeer implements AutoCloseable {
     }
 
     /** The neighbours have told what they know. */
-    private void conclude(Recollection recollection, Caution caution) {
+    private void conclude(ChainRecovery recollection, Caution caution) {
         life.host().close();
-        if (recollection.state() == Recollection.State.FORKED) {
+        if (recollection.state() == ChainRecovery.State.FORKED) {
             caution.forked().accept(recollection);
             return;
         }
@@ -361,7 +361,7 @@ public final class LivePeer implements AutoCloseable {
         }
     }
 
-    private void begin(Recollection recollection) {
+    private void begin(ChainRecovery recollection) {
         if (recollection.isCopy()) {
             List<byte[]> journal = ports.journal().readAll();
             ports.journal()
@@ -392,8 +392,8 @@ public final class LivePeer implements AutoCloseable {
     }
 
     /** Why the peer takes part in nothing yet, in words; empty if it does. */
-    public Optional<Recollection.State> listening() {
-        return Optional.ofNullable(life.recollection()).map(Recollection::state);
+    public Optional<ChainRecovery.State> listening() {
+        return Optional.ofNullable(life.recollection()).map(ChainRecovery::state);
     }
 
     /**

@@ -10,9 +10,9 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.InMemoryJournal;
 import io.omerta.protocol.host.HostLimits;
 import io.omerta.protocol.host.Input;
+import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.Recall;
-import io.omerta.protocol.peer.Recollection;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
@@ -49,13 +49,13 @@ public final class LostChain {
             NodeIdentity identity, HostClock clock, Duration patience, Function<LinkListener, Link> open)
             throws InterruptedException {
         PeerNumbers numbers = new PeerNumbers(identity.peerId(), NUMBERS_MAX);
-        Recollection recollection = new Recollection(new Recollection.Setup(
+        ChainRecovery recollection = new ChainRecovery(new ChainRecovery.Setup(
                 identity,
                 null,
                 true,
                 numbers,
                 asker -> new Recall.Answer(null, List.of()),
-                Recollection.Patience.USUAL));
+                ChainRecovery.Patience.USUAL));
         Carrier carrier = new Carrier() {
             @Override
             public boolean isPeer(int to) {
@@ -101,11 +101,11 @@ public final class LostChain {
     }
 
     /** All who are there have told what they know. */
-    private static Optional<Chain> found(Recollection recollection) {
-        Recollection.State state = recollection.state();
-        return state == Recollection.State.LISTENING
-                        || state == Recollection.State.AMONG_STRANGERS
-                        || state == Recollection.State.WHOLE
+    private static Optional<Chain> found(ChainRecovery recollection) {
+        ChainRecovery.State state = recollection.state();
+        return state == ChainRecovery.State.LISTENING
+                        || state == ChainRecovery.State.AMONG_STRANGERS
+                        || state == ChainRecovery.State.WHOLE
                 ? Optional.ofNullable(recollection.chain())
                 : Optional.empty();
     }

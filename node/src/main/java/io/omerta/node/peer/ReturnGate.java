@@ -5,10 +5,10 @@ import io.omerta.node.host.HostListener;
 import io.omerta.node.link.Link;
 import io.omerta.node.link.LinkListener;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.Recall;
-import io.omerta.protocol.peer.Recollection;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.PeerId;
 import java.util.LinkedHashSet;
@@ -39,7 +39,7 @@ public final class ReturnGate<L extends Link> implements Link {
      */
     public record Setup(
             NodeIdentity identity,
-            Recollection.Patience patience,
+            ChainRecovery.Patience patience,
             HostClock clock,
             LivePeer peer,
             Runnable overtaken,

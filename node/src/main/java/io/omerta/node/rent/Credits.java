@@ -9,7 +9,7 @@ public final class Credits {
     private Credits() {}
 
     /** What a time costs, rounded up; more than anybody has where that cannot be counted. */
-    static long price(long microsPerHour, long seconds) {
+    public static long price(long microsPerHour, long seconds) {
         long most = Long.MAX_VALUE - HOUR_SECONDS;
         long product = seconds > 0 && microsPerHour > most / seconds ? most : microsPerHour * seconds;
         return Math.floorDiv(product + HOUR_SECONDS - 1, HOUR_SECONDS);

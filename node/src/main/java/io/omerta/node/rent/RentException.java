@@ -6,22 +6,22 @@ public final class RentException extends RuntimeException {
 
     private final boolean lacksMoney;
 
-    RentException(String message) {
+    public RentException(String message) {
         this(message, false);
     }
 
-    RentException(String message, boolean lacksMoney) {
+    public RentException(String message, boolean lacksMoney) {
         super(message);
         this.lacksMoney = lacksMoney;
     }
 
-    RentException(String message, Throwable cause) {
+    public RentException(String message, Throwable cause) {
         super(message, cause);
         this.lacksMoney = cause instanceof RentException first && first.lacksMoney;
     }
 
     /** Whether the account cannot pay for the rental now. Known only inside the node. */
-    boolean lacksMoney() {
+    public boolean lacksMoney() {
         return lacksMoney;
     }
 }

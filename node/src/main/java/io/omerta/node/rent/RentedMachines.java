@@ -2,6 +2,12 @@ package io.omerta.node.rent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.rent.consumer.RentingSteps;
+import io.omerta.node.rent.shell.Foreground;
+import io.omerta.node.rent.shell.MachineLine;
+import io.omerta.node.rent.shell.MachineShell;
+import io.omerta.node.rent.shell.OutputEnds;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.shell.ShellWord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -57,7 +63,8 @@ public final class RentedMachines implements AutoCloseable {
     }
 
     /** Forgets the connections to VMs that have ended. */
-    void retain(Set<String> running) {
+    @API(status = API.Status.INTERNAL)
+    public void retain(Set<String> running) {
         lines.forEach((id, line) -> {
             if (!running.contains(id) && lines.remove(id, line)) {
                 line.hangUp();
@@ -124,7 +131,8 @@ public final class RentedMachines implements AutoCloseable {
         return to(id).use(shell -> shell.run(awaited(line), in, err, output -> output.transferTo(out)));
     }
 
-    MachineLine to(String id) {
+    @API(status = API.Status.INTERNAL)
+    public MachineLine to(String id) {
         return lines.computeIfAbsent(id, unknown -> new MachineLine(socket, id));
     }
 
@@ -163,11 +171,13 @@ public final class RentedMachines implements AutoCloseable {
     }
 
     /** To begin a line with: a named pipe would keep it waiting for ever. */
-    static String noPipe(String file) {
+    @API(status = API.Status.INTERNAL)
+    public static String noPipe(String file) {
         return "if [ -p " + file + " ]; then echo 'a pipe, not a file' >&2; exit 1; fi; ";
     }
 
-    static void requireDone(int exitCode, String path, OutputEnds err) {
+    @API(status = API.Status.INTERNAL)
+    public static void requireDone(int exitCode, String path, OutputEnds err) {
         if (exitCode != 0) {
             throw new RentException(path + ": " + err.text().strip());
         }

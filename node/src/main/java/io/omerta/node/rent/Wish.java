@@ -74,7 +74,8 @@ public record Wish(
     }
 
     /** The same from one provider. */
-    Wish from(PeerId provider) {
+    @API(status = API.Status.INTERNAL)
+    public Wish from(PeerId provider) {
         return new Wish(List.of(provider), image, size, seconds, microsPerHourMax, allow, network, mayLeave, start);
     }
 
@@ -84,7 +85,8 @@ public record Wish(
     }
 
     /** The same for a job, whose machines share a private network. */
-    Wish in(JobOrder job) {
+    @API(status = API.Status.INTERNAL)
+    public Wish in(JobOrder job) {
         return new Wish(from, image, size, seconds, microsPerHourMax, allow, job.id(), job.away(), start);
     }
 

@@ -6,7 +6,7 @@ import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.SignedHeader;
-import io.omerta.protocol.peer.Recollection;
+import io.omerta.protocol.peer.ChainRecovery;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
@@ -80,9 +80,9 @@ final class Beginning {
                         done -> refused.accept(new NodeRefusedException(fork(done)))));
     }
 
-    Recollection.Patience patience() {
-        long listening = listeningMillis == 0 ? Recollection.Patience.USUAL.settlingMillis() : listeningMillis;
-        return new Recollection.Patience(listening, ANSWERS * listening, COPY * listening, STRANGERS * listening);
+    ChainRecovery.Patience patience() {
+        long listening = listeningMillis == 0 ? ChainRecovery.Patience.USUAL.settlingMillis() : listeningMillis;
+        return new ChainRecovery.Patience(listening, ANSWERS * listening, COPY * listening, STRANGERS * listening);
     }
 
     /** Whether the neighbours are asked after an absence. */
@@ -104,7 +104,7 @@ final class Beginning {
         return new NodeRefusedException(why);
     }
 
-    private static String fork(Recollection done) {
+    private static String fork(ChainRecovery done) {
         Chain own = done.chain();
         SignedHeader other = done.contradiction();
         SignedHeader highest = done.highest() == null ? other : done.highest();

@@ -5,7 +5,7 @@ import io.omerta.node.file.FileTrouble;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.ops.HttpStatus;
 import io.omerta.node.ops.StatusPage;
-import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.omerta.node.service;
 
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.mesh.MeshStatus;
-import io.omerta.node.rent.Office;
+import io.omerta.node.rent.api.RentalServices;
 import io.omerta.protocol.peer.Traffic;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -41,7 +41,7 @@ final class NodeMetrics {
                 .register(registry);
     }
 
-    void watch(LongSupplier journalBytes, Office office) {
+    void watch(LongSupplier journalBytes, RentalServices office) {
         build();
         traffic();
         CounterWithCallback.builder()

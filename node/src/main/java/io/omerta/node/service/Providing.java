@@ -7,11 +7,11 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.platform.SystemSensors;
-import io.omerta.node.rent.OfferPause;
-import io.omerta.node.rent.OfferTerms;
-import io.omerta.node.rent.Office;
+import io.omerta.node.rent.api.RentalServices;
 import io.omerta.node.rent.offer.HourlyPrice;
+import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.provider.HostedVm;
+import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.rent.provider.RentalLog;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,9 +44,9 @@ final class Providing {
         this.rules = new AvailabilityWatch(() -> RentingSettings.rules(config.get()), SystemSensors::new);
     }
 
-    Office.Setup setup(Neighbours neighbours) {
+    RentalServices.Setup setup(Neighbours neighbours) {
         NodeConfig now = config.get();
-        return new Office.Setup(
+        return new RentalServices.Setup(
                 RentingSettings.kind(now),
                 folder.root(),
                 this::offered,
@@ -78,7 +78,7 @@ final class Providing {
 
     /** The offer in one line. */
     String summary() {
-        if (RentingSettings.kind(config.get()) == Office.Kind.NONE) {
+        if (RentingSettings.kind(config.get()) == RentalServices.Kind.NONE) {
             return "none (machines.kind)";
         }
         String reason = withdrawal();
@@ -109,7 +109,7 @@ final class Providing {
     }
 
     /** @param stop is called when a drain is complete */
-    AutoCloseable watch(Office office, SessionBook book, Runnable stop) {
+    AutoCloseable watch(RentalServices office, SessionBook book, Runnable stop) {
         RentalLog rentals = new RentalLog(log, names::text, office::machineOf);
         book.listen(rentals);
         rules.sample();

@@ -7,10 +7,10 @@ import io.omerta.node.config.NodeConfig;
 import io.omerta.node.egress.Names;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.QemuCheck;
-import io.omerta.node.rent.OfferTerms;
-import io.omerta.node.rent.Office;
+import io.omerta.node.rent.api.RentalServices;
 import io.omerta.node.rent.offer.Audience;
 import io.omerta.node.rent.offer.HourlyPrice;
+import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 final class RentingSettings {
     private RentingSettings() {}
 
-    static Office.Kind kind(NodeConfig config) {
-        return Office.Kind.valueOf(config.get(ConfigKey.MACHINES).name());
+    static RentalServices.Kind kind(NodeConfig config) {
+        return RentalServices.Kind.valueOf(config.get(ConfigKey.MACHINES).name());
     }
 
     /**
@@ -34,7 +34,7 @@ final class RentingSettings {
      * @throws NodeRefusedException if the offered VMs cannot or may not run here
      */
     static Optional<String> requirePrograms(NodeConfig config, NodeFolder folder) {
-        if (kind(config) != Office.Kind.QEMU) {
+        if (kind(config) != RentalServices.Kind.QEMU) {
             return Optional.empty();
         }
         try {
@@ -62,7 +62,7 @@ final class RentingSettings {
     /** @param ids the short id of the peer that has a name */
     static OfferTerms offered(NodeConfig config, Function<String, Optional<String>> ids) {
         // The initial count is meant for virtual machines; a network for tests has many sessions at once.
-        boolean unbounded = kind(config) == Office.Kind.PROCESS && !config.isGiven(ConfigKey.MACHINES_COUNT);
+        boolean unbounded = kind(config) == RentalServices.Kind.PROCESS && !config.isGiven(ConfigKey.MACHINES_COUNT);
         UnaryOperator<List<String>> resolved = peers ->
                 peers.stream().map(peer -> ids.apply(peer).orElse(peer)).toList();
         return new OfferTerms(

@@ -15,7 +15,7 @@ import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.ReturnGate;
 import io.omerta.node.peer.SessionBook;
-import io.omerta.node.rent.Office;
+import io.omerta.node.rent.api.RentalServices;
 import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
@@ -23,9 +23,9 @@ import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.node.supply.Steward;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.gossip.GossipRefusal;
+import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerRefusal;
-import io.omerta.protocol.peer.Recollection;
 import io.omerta.protocol.wire.PeerId;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -69,7 +69,7 @@ public final class RunningNode implements AutoCloseable {
     private final PeerNames names;
     private final Neighbours neighbours;
     private final Providing providing;
-    private final Office office;
+    private final RentalServices office;
     private final Optional<String> unconfined;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final Identity identity;
@@ -104,7 +104,7 @@ public final class RunningNode implements AutoCloseable {
             LivePeer.Self self = PeerSetup.self(folder, identity, config);
             ShrinkingJournal journal =
                     new JournalCare(this::ownPeer, config.get(ConfigKey.JOURNAL_BYTES), log).begin(file);
-            this.office = opened(Office.open(providing.setup(neighbours), book));
+            this.office = opened(RentalServices.open(providing.setup(neighbours), book));
             opened(providing.watch(office, book, this::stop));
             book.onFirst(PeerRefusal.ANOTHER_SELF.label(), this::doubt);
             book.onGossipRefused((from, reason) -> {
@@ -273,8 +273,8 @@ public final class RunningNode implements AutoCloseable {
         if (neighbours.areThere()) {
             // A neighbour that has just come is about to be asked.
             peer.listening()
-                    .map(state -> state == Recollection.State.ALONE ? Recollection.State.ASKING : state)
-                    .or(() -> gate.isAway() ? Optional.of(Recollection.State.ASKING) : Optional.empty())
+                    .map(state -> state == ChainRecovery.State.ALONE ? ChainRecovery.State.ASKING : state)
+                    .or(() -> gate.isAway() ? Optional.of(ChainRecovery.State.ASKING) : Optional.empty())
                     .ifPresent(state -> troubles.add(state.meaning()));
         }
         clocks.trouble().ifPresent(troubles::add);

@@ -52,7 +52,7 @@ public final class Outbox implements Box {
 
     private final Deque<Piece> lost = new ArrayDeque<>();
     private final Deque<Piece> sent = new ArrayDeque<>();
-    private final Pace pace = new Pace();
+    private final CongestionControl pace = new CongestionControl();
 
     private long nextNumber;
     private long lastOrder;

@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.machine.RentingDevnet;
 import io.omerta.node.devnet.Devnet;
 import io.omerta.node.rent.RentedMachines;
-import io.omerta.node.rent.RentingSteps;
+import io.omerta.node.rent.consumer.RentingSteps;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.proxy.FaultProxy;
-import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,7 +3,7 @@ package io.omerta.cli.results;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.run.TraceFile;
+import io.omerta.scenarios.run.folder.TraceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.terminal.CliExit;
-import io.omerta.scenarios.run.EventExport;
+import io.omerta.scenarios.run.folder.EventExport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.recording.Recorder;
-import io.omerta.node.rent.Office;
+import io.omerta.node.rent.api.RentalServices;
 import io.omerta.node.store.FileJournal;
 import io.omerta.protocol.chain.Journal;
 import io.omerta.protocol.crypto.CachingVerifier;
@@ -106,9 +106,9 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     /** Starts a node that answers for its machines as a real provider does, but makes none. */
-    public Office startProvider(int node, Office.Setup setup) throws IOException {
+    public RentalServices startProvider(int node, RentalServices.Setup setup) throws IOException {
         SessionBook book = new SessionBook();
-        Office office = Office.open(setup, book);
+        RentalServices office = RentalServices.open(setup, book);
         start(node, UnaryOperator.identity(), office, book, office::before);
         return office;
     }

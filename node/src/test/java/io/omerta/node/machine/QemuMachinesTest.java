@@ -9,7 +9,7 @@ import io.omerta.node.egress.Egress;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.egress.Forward;
 import io.omerta.node.egress.StartData;
-import io.omerta.node.rent.SshKey;
+import io.omerta.node.rent.consumer.SshKey;
 import io.omerta.node.swarm.TaskScriptTrial;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.crypto.Ed25519Verifier;

@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.availability.Availability;
 import io.omerta.node.identity.ShortPeerId;
-import io.omerta.node.rent.Payment.Stage;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.OfferTerms;
+import io.omerta.node.rent.payment.Payment.Stage;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;

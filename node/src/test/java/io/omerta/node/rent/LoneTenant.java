@@ -1,6 +1,8 @@
 package io.omerta.node.rent;
 
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.rent.consumer.ConsumerService;
+import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -9,12 +11,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A tenant that reaches nobody. */
-final class LoneTenant {
+public final class LoneTenant {
     private LoneTenant() {}
 
-    static Tenant in(Path folder, PeerId self, Payment payment, Tunnels tunnels) throws IOException {
-        return new Tenant(
-                new Tenant.Ports(
+    public static ConsumerService in(Path folder, PeerId self, Payment payment, Tunnels tunnels) throws IOException {
+        return new ConsumerService(
+                new ConsumerService.Ports(
                         self,
                         payment,
                         (peer, question, patience) -> new CompletableFuture<>(),

@@ -9,6 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.rent.consumer.ConsumerService;
+import io.omerta.node.rent.consumer.JobFleet;
+import io.omerta.node.rent.consumer.ProviderBackoff;
+import io.omerta.node.rent.consumer.WishReader;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.Offer;
+import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.money.MoneyTerms;
@@ -34,7 +42,7 @@ class PricesTest {
     private final Map<PeerId, Note> offers = new LinkedHashMap<>();
     private final List<PeerId> asked = new ArrayList<>();
     private final Tunnels tunnels = new Tunnels((to, message) -> {});
-    private Tenant tenant;
+    private ConsumerService tenant;
     private boolean takesReservations;
 
     @TempDir
@@ -60,8 +68,8 @@ class PricesTest {
         images.name(
                 "small",
                 new Image(List.of(images.add(Image.Role.KERNEL, file), images.add(Image.Role.INITRAMFS, file))));
-        tenant = new Tenant(
-                new Tenant.Ports(
+        tenant = new ConsumerService(
+                new ConsumerService.Ports(
                         peer(0),
                         new NoPayment(),
                         (peer, question, patience) -> CompletableFuture.completedFuture(
@@ -174,7 +182,7 @@ class PricesTest {
     void aProviderIsAskedLastForAQuarterOfAnHour() {
         PeerId cheapest = offers(1, Credits.MICROS, 1);
         PeerId dearer = offers(2, 2 * Credits.MICROS, 1);
-        Letdowns letdowns = new Letdowns();
+        ProviderBackoff letdowns = new ProviderBackoff();
         letdowns.add(cheapest, 0);
 
         assertEquals(

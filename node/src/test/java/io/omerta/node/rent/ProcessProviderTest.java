@@ -11,6 +11,10 @@ import io.omerta.node.devnet.Member;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.peer.SessionBook;
+import io.omerta.node.rent.api.RentalServices;
+import io.omerta.node.rent.offer.OfferTerms;
+import io.omerta.node.rent.payment.MeteredPayment;
+import io.omerta.node.rent.payment.Payment;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.wire.ByteString;
@@ -35,11 +39,11 @@ class ProcessProviderTest {
         return bytes;
     }
 
-    private Office open(List<PeerId> consumers) throws IOException {
+    private RentalServices open(List<PeerId> consumers) throws IOException {
         OfferTerms terms = new OfferTerms(1, new MachineSize(1, 128L << 20), 2, Credits.MICROS, consumers, List.of());
-        return Office.open(
-                new Office.Setup(
-                        Office.Kind.PROCESS,
+        return RentalServices.open(
+                new RentalServices.Setup(
+                        RentalServices.Kind.PROCESS,
                         folder,
                         () -> terms,
                         name -> List.of(),
@@ -51,7 +55,7 @@ class ProcessProviderTest {
 
     @Test
     void onlyTheConsumersThatItNamesAreServed() throws IOException {
-        try (Office office = open(List.of(PeerId.of(bytes(1))))) {
+        try (RentalServices office = open(List.of(PeerId.of(bytes(1))))) {
             assertTrue(office.hasRoom(Hash.of(bytes(3)), PeerId.of(bytes(1)), 0));
             assertFalse(office.hasRoom(Hash.of(bytes(4)), PeerId.of(bytes(2)), 0));
         }

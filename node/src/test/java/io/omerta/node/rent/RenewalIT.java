@@ -10,7 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.rent.Payment.Stage;
+import io.omerta.node.rent.consumer.RentalState;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.rent.payment.Payment.Stage;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.rent.socket.MachineDesk;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;

@@ -18,6 +18,19 @@ import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.QemuMachines;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
+import io.omerta.node.rent.consumer.Rental;
+import io.omerta.node.rent.consumer.RentalState;
+import io.omerta.node.rent.consumer.Rented;
+import io.omerta.node.rent.consumer.RentingSteps;
+import io.omerta.node.rent.offer.Asking;
+import io.omerta.node.rent.offer.ImageNotes;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.OfferTerms;
+import io.omerta.node.rent.payment.Bills;
+import io.omerta.node.rent.payment.MeteredPayment;
+import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.rent.provider.Capacity;
+import io.omerta.node.rent.provider.ProviderService;
 import io.omerta.node.store.FileJournal;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.Ed25519Verifier;
@@ -77,7 +90,7 @@ final class RentingPair implements AutoCloseable {
     volatile boolean countedTwice;
     volatile long madeMillis;
     volatile Rentals rentals;
-    volatile Landlord landlord;
+    volatile ProviderService landlord;
     Payment payment;
     Rental rental;
 
@@ -182,7 +195,7 @@ final class RentingPair implements AutoCloseable {
     void start(int node) throws IOException {
         SessionBook book = new SessionBook();
         if (node == PROVIDER) {
-            landlord = new Landlord(
+            landlord = new ProviderService(
                     () -> offer,
                     new QemuCheck("qemu", "7.2", true),
                     images,

@@ -9,6 +9,12 @@ import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineSize;
+import io.omerta.node.rent.api.RentalServices;
+import io.omerta.node.rent.offer.ImageNotes;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.OfferTerms;
+import io.omerta.node.rent.payment.MeteredPayment;
+import io.omerta.node.rent.payment.Payment;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
@@ -42,7 +48,7 @@ class ReservedLockTest {
     private final List<String> log = new CopyOnWriteArrayList<>();
     private volatile long price;
     private TestNetwork network;
-    private Office office;
+    private RentalServices office;
     private Image image;
 
     @BeforeAll
@@ -54,8 +60,8 @@ class ReservedLockTest {
         network = new TestNetwork(folder, Map.of());
         office = network.startProvider(
                 0,
-                new Office.Setup(
-                        Office.Kind.QEMU,
+                new RentalServices.Setup(
+                        RentalServices.Kind.QEMU,
                         folder,
                         () -> new OfferTerms(8, new MachineSize(1, MEMORY), 2, price, List.of(), List.of()),
                         name -> List.of(),

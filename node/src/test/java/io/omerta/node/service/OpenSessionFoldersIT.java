@@ -13,7 +13,7 @@ import io.omerta.node.machine.ImageStore;
 import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.NetworkTerms;
-import io.omerta.node.rent.DeskClient;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.SessionCommand;

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.ops.AdminSocket;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerView;
+import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.Recollection;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ class RestoredProcessTest {
             long until = System.nanoTime() + PATIENCE_NANOS;
             while (!Files.readString(log).contains("the chain is whole")) {
                 keepUp(until);
-                if (isLost(neighbours, node) && says(Recollection.State.BLOCKS_MISSING.meaning())) {
+                if (isLost(neighbours, node) && says(ChainRecovery.State.BLOCKS_MISSING.meaning())) {
                     return false;
                 }
             }

@@ -10,8 +10,8 @@ import io.omerta.node.host.SetClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerHead;
+import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.Recollection;
 import io.omerta.protocol.session.SessionCommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -126,7 +126,7 @@ class ReturningNodeTest {
         meet(LISTENING, LISTENING);
         nodes.get(0).close();
         clock.sleep(Duration.ofMinutes(1));
-        List<String> asking = List.of(Recollection.State.ASKING.meaning());
+        List<String> asking = List.of(ChainRecovery.State.ASKING.meaning());
         assertEquals(asking, original.troubles());
         publish(original);
     }

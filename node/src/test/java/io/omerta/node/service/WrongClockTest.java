@@ -15,7 +15,7 @@ import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.chain.PeerHead;
-import io.omerta.protocol.peer.Recollection;
+import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.session.SessionCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -85,7 +85,7 @@ class WrongClockTest {
             public long wallNanos() {
                 if (StackWalker.getInstance()
                         .walk(frames ->
-                                frames.anyMatch(frame -> frame.getClassName().equals(Recollection.class.getName())))) {
+                                frames.anyMatch(frame -> frame.getClassName().equals(ChainRecovery.class.getName())))) {
                     decisions.release();
                 }
                 return clock.wallNanos();
@@ -163,7 +163,8 @@ class WrongClockTest {
                 && node.troubles().stream().anyMatch(trouble -> trouble.startsWith("this node's clock differs")));
         decisions.drainPermits();
         assertTrue(decisions.tryAcquire(3, 1, TimeUnit.MINUTES), "it no longer checks its clock");
-        assertEquals(Optional.of(Recollection.State.CLOCK_IN_DOUBT), node.peer().listening());
+        assertEquals(
+                Optional.of(ChainRecovery.State.CLOCK_IN_DOUBT), node.peer().listening());
         clock.move(TIME_ZONE.negated());
         await(() -> node.troubles().isEmpty());
         assertEquals(Duration.ZERO, write(node));

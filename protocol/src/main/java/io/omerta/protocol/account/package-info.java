@@ -1,9 +1,4 @@
-/**
- * What chains and results say about money and trust: funds held by locks, settlements, incomes, and the trust that follows
- * from them. All of it is read from signed records, so that any two peers with the same records come to the same amounts.
- *
- * <p>Imports {@code gossip}, {@code ledger}, {@code trust} and what they rest on.
- */
+/** What sessions of every protocol version read about accounts. The rules of v1 are in {@code v1.account}. */
 @NullMarked
 package io.omerta.protocol.account;
 

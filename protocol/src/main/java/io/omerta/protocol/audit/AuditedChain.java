@@ -1,11 +1,11 @@
 package io.omerta.protocol.audit;
 
-import io.omerta.protocol.account.ChainFunds;
-import io.omerta.protocol.account.EscrowReader;
-import io.omerta.protocol.account.SettlementReader;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
+import io.omerta.protocol.v1.account.ChainFunds;
+import io.omerta.protocol.v1.account.EscrowReader;
+import io.omerta.protocol.v1.account.SettlementReader;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

@@ -2,11 +2,7 @@ package io.omerta.protocol.audit;
 
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.BYTES;
 
-import io.omerta.protocol.account.CabalDraw;
-import io.omerta.protocol.account.ChainFunds;
 import io.omerta.protocol.account.ChainTrust;
-import io.omerta.protocol.account.EscrowReader;
-import io.omerta.protocol.account.SettlementReader;
 import io.omerta.protocol.chain.Anchor;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.ChainRule;
@@ -22,6 +18,10 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.v1.account.CabalDraw;
+import io.omerta.protocol.v1.account.ChainFunds;
+import io.omerta.protocol.v1.account.EscrowReader;
+import io.omerta.protocol.v1.account.SettlementReader;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

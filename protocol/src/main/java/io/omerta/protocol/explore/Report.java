@@ -1,5 +1,6 @@
 package io.omerta.protocol.explore;
 
+import io.omerta.protocol.explore.trace.Counterexample;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

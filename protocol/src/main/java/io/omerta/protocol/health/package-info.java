@@ -1,8 +1,4 @@
-/**
- * What is on record about checks of a peer, and the beacons that draw who checks whom.
- *
- * <p>Imports {@code chain}, {@code trust} and what they rest on.
- */
+/** Beacons and check results as every network's terms and chains store them. The rules of v1 are in {@code v1.health}. */
 @NullMarked
 package io.omerta.protocol.health;
 

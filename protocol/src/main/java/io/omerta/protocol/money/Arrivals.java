@@ -90,7 +90,7 @@ final class Arrivals {
         }
         MoneyLock last = before.lock;
         if (last == null || !before.isWhole() || !last.account().equals(lock.account())) {
-            return Naps.NEVER;
+            return OnlineIntervals.NEVER;
         }
         if (needsWitnesses(last, lock)) {
             long[] signed = heard.signings.stream()
@@ -99,7 +99,7 @@ final class Arrivals {
                     .sorted()
                     .toArray();
             if (signed.length < witnessesNeeded()) {
-                return Naps.NEVER;
+                return OnlineIntervals.NEVER;
             }
             at = records.terms.has(MoneyRule.WHOLE) ? Math.max(at, signed[witnessesNeeded() - 1]) : at;
         }
@@ -109,7 +109,7 @@ final class Arrivals {
     /** When the next lock is whole that begins in the future. */
     long nextSeconds() {
         HeardLock next = whole.peek();
-        return next == null ? Naps.NEVER : next.sinceSeconds;
+        return next == null ? OnlineIntervals.NEVER : next.sinceSeconds;
     }
 
     /** Settles what was firm when locks came. */

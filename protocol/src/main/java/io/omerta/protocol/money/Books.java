@@ -30,7 +30,7 @@ public final class Books {
     private final Layer firm;
 
     private final Arrivals arrivals;
-    private final Folding folding;
+    private final LedgerPruning folding;
     private final Missed missed;
     private long heardSeconds = Long.MIN_VALUE / 2;
 
@@ -48,7 +48,7 @@ public final class Books {
         this.own = new Layer(records, 1);
         this.firm = new Layer(records, 2);
         this.arrivals = new Arrivals(records, own, firm);
-        this.folding = new Folding(records, own, firm);
+        this.folding = new LedgerPruning(records, own, firm);
         this.missed = new Missed(records, own);
     }
 
@@ -60,7 +60,7 @@ public final class Books {
 
     /** This peer is awake from then on: it hears all there is to hear. */
     public void awakeFrom(long seconds) {
-        awake(seconds, Naps.NEVER);
+        awake(seconds, OnlineIntervals.NEVER);
     }
 
     /** This peer was awake for a time, which is after those that were told before. */

@@ -33,10 +33,10 @@ final class HeardLock {
     @Nullable
     HeardLock rival;
 
-    long heardSeconds = Naps.NEVER;
+    long heardSeconds = OnlineIntervals.NEVER;
 
     /** From when on it counts as heard: with all before it, and with all signatures that it needs. */
-    long sinceSeconds = Naps.NEVER;
+    long sinceSeconds = OnlineIntervals.NEVER;
 
     /** An hour after this, what nobody has claimed goes back to the owner. */
     long claimsUntilSeconds;
@@ -77,7 +77,7 @@ final class HeardLock {
     }
 
     boolean isWhole() {
-        return sinceSeconds != Naps.NEVER;
+        return sinceSeconds != OnlineIntervals.NEVER;
     }
 
     /** Whether another lock follows the same one and is whole by then. */

@@ -73,11 +73,11 @@ final class Layer extends Settling {
     }
 
     private long nextDueSince() {
-        return dues.isEmpty() ? Naps.NEVER : dues.element().sinceSeconds();
+        return dues.isEmpty() ? OnlineIntervals.NEVER : dues.element().sinceSeconds();
     }
 
     private long nextClaimsUntil() {
-        return claimable.isEmpty() ? Naps.NEVER : claimable.element().claimsUntilSeconds;
+        return claimable.isEmpty() ? OnlineIntervals.NEVER : claimable.element().claimsUntilSeconds;
     }
 
     /** Settles all that is due by then. */

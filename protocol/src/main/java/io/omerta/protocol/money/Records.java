@@ -12,7 +12,7 @@ final class Records {
     static final long UNKNOWN = Long.MIN_VALUE;
 
     final MoneyTerms terms;
-    final Naps naps;
+    final OnlineIntervals naps;
     final Map<PeerId, MoneyAccount> accounts = new LinkedHashMap<>();
     final Map<Hash, HeardLock> locks = new LinkedHashMap<>();
 
@@ -27,7 +27,7 @@ final class Records {
     Records(MoneyTerms terms, boolean sharesLocks) {
         this.sharesLocks = sharesLocks;
         this.terms = terms;
-        this.naps = new Naps(terms);
+        this.naps = new OnlineIntervals(terms);
     }
 
     /** To be called whenever a queue or the times online change. */

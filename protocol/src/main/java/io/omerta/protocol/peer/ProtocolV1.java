@@ -1,11 +1,7 @@
 package io.omerta.protocol.peer;
 
-import io.omerta.protocol.account.ChainFunds;
 import io.omerta.protocol.account.ChainTrust;
-import io.omerta.protocol.account.Incomes;
 import io.omerta.protocol.account.PeerKnowledge;
-import io.omerta.protocol.account.SettledIncomes;
-import io.omerta.protocol.account.SettledTrust;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.gossip.ItemRules;
@@ -14,6 +10,12 @@ import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v1.EvidenceFound;
+import io.omerta.protocol.v1.HonestIncomes;
+import io.omerta.protocol.v1.account.ChainFunds;
+import io.omerta.protocol.v1.account.Incomes;
+import io.omerta.protocol.v1.account.SettledIncomes;
+import io.omerta.protocol.v1.account.SettledTrust;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Optional;
 

@@ -15,7 +15,7 @@ public final class RestoredJournal {
      * A journal from which a peer with the whole chain is restored, which takes up none of its earlier sessions.
      *
      * @param journal as it was found
-     * @param added the blocks that others had, see {@link Recollection#added}
+     * @param added the blocks that others had, see {@link ChainRecovery#added}
      * @throws IllegalArgumentException if the journal was written by another version of the program
      */
     public static List<byte[]> of(Peer.Setup setup, long nowNanos, List<byte[]> journal, List<Block> added) {

@@ -1,8 +1,6 @@
 package io.omerta.protocol.peer;
 
-import io.omerta.protocol.account.ChainFunds;
 import io.omerta.protocol.account.ChainTrust;
-import io.omerta.protocol.account.Incomes;
 import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
@@ -12,6 +10,8 @@ import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerView;
 import io.omerta.protocol.chain.PeerViews;
 import io.omerta.protocol.gossip.GossipNode;
+import io.omerta.protocol.v1.account.ChainFunds;
+import io.omerta.protocol.v1.account.Incomes;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.omerta.protocol.peer;
 
 import io.omerta.protocol.account.ChainTrust;
-import io.omerta.protocol.account.Incomes;
 import io.omerta.protocol.account.PeerKnowledge;
 import io.omerta.protocol.audit.EvidenceSink;
 import io.omerta.protocol.audit.SeenChains;
@@ -15,13 +14,14 @@ import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.RequestRates;
 import io.omerta.protocol.session.SessionLimits;
-import io.omerta.protocol.transaction.AuditNatives;
-import io.omerta.protocol.transaction.BeaconNatives;
 import io.omerta.protocol.transaction.ComputeNatives;
-import io.omerta.protocol.transaction.EscrowNatives;
-import io.omerta.protocol.transaction.HealthNatives;
-import io.omerta.protocol.transaction.QueryNatives;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v1.AuditNatives;
+import io.omerta.protocol.v1.BeaconNatives;
+import io.omerta.protocol.v1.EscrowNatives;
+import io.omerta.protocol.v1.HealthNatives;
+import io.omerta.protocol.v1.QueryNatives;
+import io.omerta.protocol.v1.account.Incomes;
 import io.omerta.protocol.wire.ByteString;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.omerta.protocol.explore;
 
+import io.omerta.protocol.explore.setup.Faults;
+import io.omerta.protocol.explore.setup.Setup;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,6 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.explore.search.Progress;
+import io.omerta.protocol.explore.setup.Bounds;
+import io.omerta.protocol.explore.setup.Faults;
+import io.omerta.protocol.explore.setup.Reduction;
+import io.omerta.protocol.explore.setup.Setup;
+import io.omerta.protocol.explore.state.ActorState;
+import io.omerta.protocol.explore.state.Reaction;
+import io.omerta.protocol.explore.trace.Counterexample;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;

@@ -2,6 +2,12 @@ package io.omerta.protocol.explore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.protocol.explore.search.Progress;
+import io.omerta.protocol.explore.setup.Bounds;
+import io.omerta.protocol.explore.setup.Faults;
+import io.omerta.protocol.explore.setup.Reduction;
+import io.omerta.protocol.explore.setup.Setup;
+import io.omerta.protocol.explore.trace.Counterexample;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.omerta.protocol.explore;
 
+import io.omerta.protocol.explore.setup.Setup;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.check.ImportSource;
 import io.omerta.protocol.language.source.Source;
@@ -8,9 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Protocols of a few lines, right and wrong. */
-final class Protocols {
+public final class Protocols {
     /** One question, one answer, and timeouts for both sides. */
-    static final String QUESTION =
+    public static final String QUESTION =
             """
             transaction 80 "Question"
             parameters ( PATIENCE = 5 seconds )
@@ -43,7 +44,7 @@ final class Protocols {
             """;
 
     /** Machines that do nothing but wait for their timer. */
-    static final String CLOCKS =
+    public static final String CLOCKS =
             """
             transaction 81 "Clocks"
             parameters ( PATIENCE = 5 seconds )
@@ -55,7 +56,7 @@ final class Protocols {
             """;
 
     /** Clerks ask the same voters; each voter answers the first clerk that asks it. */
-    static final String VOTE =
+    public static final String VOTE =
             """
             transaction 82 "Vote"
             parameters ( QUORUM = 4 )
@@ -89,7 +90,7 @@ final class Protocols {
             """;
 
     /** A client that asks at most three times. */
-    static final String RETRY =
+    public static final String RETRY =
             """
             transaction 83 "Retry"
             parameters ( PATIENCE = 5 seconds  TRIES = 3 )
@@ -116,7 +117,7 @@ final class Protocols {
             """;
 
     /** An account from which nobody takes more than there is. */
-    static final String ACCOUNT =
+    public static final String ACCOUNT =
             """
             transaction 84 "Account"
             message TAKE from Owner to [Account] ( amount uint )
@@ -136,7 +137,7 @@ final class Protocols {
             """;
 
     /** A gate that opens if its host says that a pass is good. */
-    static final String GATE =
+    public static final String GATE =
             """
             transaction 85 "Gate"
             native function is_good(pass uint) -> bool "omerta.test"
@@ -161,7 +162,7 @@ final class Protocols {
             """;
 
     /** An actor that asks its host the same twice. */
-    static final String TWICE =
+    public static final String TWICE =
             """
             transaction 86 "Twice"
             native function is_good(pass uint) -> bool "omerta.test"
@@ -186,12 +187,12 @@ final class Protocols {
                 Checker.check(Source.of("test.omt", text), ImportSource.none()).requireModel());
     }
 
-    static Setup setup(String text) {
+    public static Setup setup(String text) {
         return Setup.of(compile(text));
     }
 
     /** Numbers by role: {@code counts("Voter", 3, "Clerk", 1)}. */
-    static Map<String, Integer> counts(Object... rolesAndNumbers) {
+    public static Map<String, Integer> counts(Object... rolesAndNumbers) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         for (int i = 0; i < rolesAndNumbers.length; i += 2) {
             counts.put((String) rolesAndNumbers[i], (Integer) rolesAndNumbers[i + 1]);

@@ -3,6 +3,11 @@ package io.omerta.protocol.explore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.explore.search.Progress;
+import io.omerta.protocol.explore.setup.Bounds;
+import io.omerta.protocol.explore.setup.Faults;
+import io.omerta.protocol.explore.setup.Setup;
+import io.omerta.protocol.explore.trace.Counterexample;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.check.ImportSource;
 import io.omerta.protocol.language.source.Source;

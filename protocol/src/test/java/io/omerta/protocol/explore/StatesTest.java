@@ -2,6 +2,10 @@ package io.omerta.protocol.explore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.protocol.explore.search.Progress;
+import io.omerta.protocol.explore.setup.Bounds;
+import io.omerta.protocol.explore.setup.Faults;
+import io.omerta.protocol.explore.setup.Setup;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

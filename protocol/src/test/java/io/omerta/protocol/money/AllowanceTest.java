@@ -22,7 +22,7 @@ class AllowanceTest {
         assertEquals(RATE, serving(0, 0, NOW - 100 * HOUR, NOW - HOUR));
         assertEquals(2 * RATE, serving(NOW - 300 * HOUR, NOW - 200 * HOUR, NOW - 100 * HOUR, NOW));
         // Of a whole month there are 720 hours, also if it was there for longer and still is.
-        assertEquals(RATE * 72 / 10, serving(0, 1, 2, Naps.NEVER));
+        assertEquals(RATE * 72 / 10, serving(0, 1, 2, OnlineIntervals.NEVER));
         assertEquals(RATE, serving(0, NOW - 30 * DAY, NOW - 30 * DAY, NOW - 30 * DAY + 99 * HOUR));
     }
 

@@ -32,7 +32,8 @@ final class HistoryReplay {
         switch (op) {
             case "terms" -> begin(line);
             case "awake" -> books.awake(
-                    number(line, "since"), line.get("until").equals("") ? Naps.NEVER : number(line, "until"));
+                    number(line, "since"),
+                    line.get("until").equals("") ? OnlineIntervals.NEVER : number(line, "until"));
             case "lock" -> hearLock(line);
             case "claim" -> books.hear(
                     new Claim(hash((String) line.get("lock")), number(line, "total"), (boolean) line.get("final")),

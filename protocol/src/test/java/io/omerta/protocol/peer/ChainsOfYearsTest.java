@@ -76,14 +76,14 @@ class ChainsOfYearsTest {
     @Test
     void neighboursThatKeepTheBeginningCannotGiveItBack() {
         assertEquals(
-                Recollection.State.BLOCKS_MISSING,
+                ChainRecovery.State.BLOCKS_MISSING,
                 restored(mesh(0), 40).recollection.state());
     }
 
     @Test
     void aBackupThatIsOlderThanWhatTheyKeepSignsNothing() {
         assertEquals(
-                Recollection.State.BLOCKS_MISSING,
+                ChainRecovery.State.BLOCKS_MISSING,
                 restored(mesh(1 << 20), 150).recollection.state());
     }
 

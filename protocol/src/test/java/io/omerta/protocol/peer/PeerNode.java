@@ -68,7 +68,7 @@ final class PeerNode {
 
     /** Runs in place of the peer after a restore, until the chain is whole. */
     @Nullable
-    Recollection recollection;
+    ChainRecovery recollection;
 
     @SuppressWarnings("NullAway.Init")
     PeerNode(PeerMesh mesh, int index, NodeIdentity identity, Chain chain) {
@@ -130,19 +130,19 @@ final class PeerNode {
             }
             Peer past = new Peer(setup(), PeerObserver.none());
             past.on(mesh.nowNanos, new Input.Start(journal.readAll()), new NoEffects());
-            recollection = new Recollection(new Recollection.Setup(
+            recollection = new ChainRecovery(new ChainRecovery.Setup(
                     identity,
                     past.chain(),
                     true,
                     new Addresses(),
                     asker -> Recall.of(past, asker),
-                    Recollection.Patience.USUAL));
+                    ChainRecovery.Patience.USUAL));
             take(new Input.Start(List.of()));
             connections.forEach(command -> take(command.toInput()));
         });
     }
 
-    private void goOn(Recollection done) {
+    private void goOn(ChainRecovery done) {
         if (done.isCopy()) {
             journal.replace(RestoredJournal.of(setup(), mesh.nowNanos, journal.readAll(), done.added()));
         }
@@ -158,13 +158,13 @@ final class PeerNode {
     }
 
     void take(Input input) {
-        Recollection listening = recollection;
+        ChainRecovery listening = recollection;
         if (isAway) {
             return;
         }
         if (listening != null) {
             listening.on(mesh.nowNanos, input, new Host(life));
-            if (listening.state() == Recollection.State.WHOLE) {
+            if (listening.state() == ChainRecovery.State.WHOLE) {
                 goOn(listening);
             }
             return;

@@ -80,7 +80,7 @@ class RestoredPeerTest {
         /** What is wrong; empty if nothing is. */
         List<String> faults() {
             List<String> faults = new ArrayList<>();
-            Recollection listening = restored.recollection;
+            ChainRecovery listening = restored.recollection;
             if (listening != null) {
                 faults.add("it has not come back: " + listening.state());
             }

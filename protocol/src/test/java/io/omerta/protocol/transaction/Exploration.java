@@ -1,13 +1,13 @@
 package io.omerta.protocol.transaction;
 
-import io.omerta.protocol.explore.Bounds;
 import io.omerta.protocol.explore.Explorer;
-import io.omerta.protocol.explore.Faults;
-import io.omerta.protocol.explore.ParameterText;
-import io.omerta.protocol.explore.Progress;
-import io.omerta.protocol.explore.Reduction;
 import io.omerta.protocol.explore.Report;
-import io.omerta.protocol.explore.Setup;
+import io.omerta.protocol.explore.search.Progress;
+import io.omerta.protocol.explore.setup.Bounds;
+import io.omerta.protocol.explore.setup.Faults;
+import io.omerta.protocol.explore.setup.ParameterText;
+import io.omerta.protocol.explore.setup.Reduction;
+import io.omerta.protocol.explore.setup.Setup;
 import io.omerta.protocol.language.model.ProtocolModel;
 import io.omerta.protocol.machine.TransactionSpec;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.omerta.protocol.transaction;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.omerta.protocol.explore.Bounds;
 import io.omerta.protocol.explore.Report;
+import io.omerta.protocol.explore.setup.Bounds;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.regex.Pattern;

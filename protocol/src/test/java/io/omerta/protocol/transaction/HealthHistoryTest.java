@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.health.CheckProofs;
-import io.omerta.protocol.health.HealthHistory;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.trust.Suspicion;
+import io.omerta.protocol.v1.health.CheckProofs;
+import io.omerta.protocol.v1.health.HealthHistory;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.explore.Bounds;
-import io.omerta.protocol.explore.Counterexample;
 import io.omerta.protocol.explore.Report;
+import io.omerta.protocol.explore.setup.Bounds;
+import io.omerta.protocol.explore.trace.Counterexample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

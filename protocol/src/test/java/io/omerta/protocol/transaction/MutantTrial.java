@@ -1,7 +1,7 @@
 package io.omerta.protocol.transaction;
 
-import io.omerta.protocol.explore.Bounds;
-import io.omerta.protocol.explore.Counterexample;
+import io.omerta.protocol.explore.setup.Bounds;
+import io.omerta.protocol.explore.trace.Counterexample;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.source.Diagnostic;
 import io.omerta.protocol.language.source.Severity;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.explore.Bounds;
-import io.omerta.protocol.explore.Counterexample;
 import io.omerta.protocol.explore.Report;
+import io.omerta.protocol.explore.setup.Bounds;
+import io.omerta.protocol.explore.trace.Counterexample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.account.CabalDraw;
-import io.omerta.protocol.account.EscrowReader;
 import io.omerta.protocol.audit.Discrepancy;
 import io.omerta.protocol.audit.DiscrepancyKind;
 import io.omerta.protocol.audit.DiscrepancyProofs;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.v1.account.CabalDraw;
+import io.omerta.protocol.v1.account.EscrowReader;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;

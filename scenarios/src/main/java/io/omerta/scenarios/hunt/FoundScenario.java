@@ -7,7 +7,7 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
-import io.omerta.scenarios.run.RunInputs;
+import io.omerta.scenarios.run.folder.RunInputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

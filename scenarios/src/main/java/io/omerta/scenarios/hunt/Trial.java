@@ -1,14 +1,14 @@
 package io.omerta.scenarios.hunt;
 
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.FailedRun;
-import io.omerta.scenarios.run.HeapWatch;
-import io.omerta.scenarios.run.InconclusiveRun;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
+import io.omerta.scenarios.run.execute.FailedRun;
+import io.omerta.scenarios.run.execute.HeapWatch;
+import io.omerta.scenarios.run.execute.InconclusiveRun;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.record.Outcome;

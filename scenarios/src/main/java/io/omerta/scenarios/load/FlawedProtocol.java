@@ -4,6 +4,8 @@ import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.scenarios.load.session.ProtocolChanges;
+import io.omerta.scenarios.load.session.ProtocolParameters;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.override.Change;
 import io.omerta.sim.schema.text.YamlNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.override.Change;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.ConversationsSchema;
 import io.omerta.sim.agents.llm.LlmMind;

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.session.ProtocolChanges;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
 import io.omerta.sim.network.plan.Flaw;

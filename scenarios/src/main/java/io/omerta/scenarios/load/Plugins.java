@@ -1,6 +1,9 @@
 package io.omerta.scenarios.load;
 
 import io.omerta.protocol.crypto.RecentlyUsed;
+import io.omerta.scenarios.load.plugin.HiddenClasses;
+import io.omerta.scenarios.load.plugin.PluginClasses;
+import io.omerta.scenarios.load.plugin.PluginContent;
 import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario.InputFile;

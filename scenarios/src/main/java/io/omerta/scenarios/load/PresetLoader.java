@@ -1,6 +1,7 @@
 package io.omerta.scenarios.load;
 
 import io.omerta.protocol.crypto.RecentlyUsed;
+import io.omerta.scenarios.load.schema.PresetSchema;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.network.region.NetworkPreset;
 import io.omerta.sim.schema.Extensions;

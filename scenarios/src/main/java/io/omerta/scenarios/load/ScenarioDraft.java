@@ -1,5 +1,7 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.override.Change;
+import io.omerta.scenarios.load.override.Place;
 import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.override.Change;
+import io.omerta.scenarios.load.override.Place;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -256,7 +258,7 @@ public final class ScenarioLoader {
         SchemaNode.Bound<Fields> bound;
         try {
             bound = ScenarioSchema.ROOT.read(
-                    ProtocolVersion.written(tree),
+                    ProtocolDefaults.written(tree),
                     new Reading(
                             "scenario",
                             "",
@@ -277,7 +279,7 @@ public final class ScenarioLoader {
             return null;
         }
         notes.add(bound.value().reading().notes());
-        YamlNode asRecorded = ProtocolVersion.asRecorded(tree, bound.value());
+        YamlNode asRecorded = ProtocolDefaults.asRecorded(tree, bound.value());
         return asRecorded == null ? bound : readTree(asRecorded, found);
     }
 

@@ -1,5 +1,12 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.schema.AgentsSchema;
+import io.omerta.scenarios.load.schema.AttackSchema;
+import io.omerta.scenarios.load.schema.ComparisonSchema;
+import io.omerta.scenarios.load.schema.ExpectationSchema;
+import io.omerta.scenarios.load.schema.FigureSchema;
+import io.omerta.scenarios.load.schema.RecoverySchema;
+import io.omerta.scenarios.load.schema.ReplicationsSchema;
 import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.model.Comparison;
 import io.omerta.scenarios.model.Expectation;
@@ -44,7 +51,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Declares scenario files. */
-final class ScenarioSchema {
+public final class ScenarioSchema {
     static final String NAME_KEY = "name";
     static final String NAME_PATTERN = "[a-z0-9-]{1,100}";
 
@@ -216,7 +223,7 @@ final class ScenarioSchema {
             "{}",
             "What goes into the report.");
 
-    static final ObjectSchema<Fields> ROOT = ObjectSchema.of(
+    public static final ObjectSchema<Fields> ROOT = ObjectSchema.of(
                     "a scenario",
                     List.of(
                             SCHEMA_VERSION,

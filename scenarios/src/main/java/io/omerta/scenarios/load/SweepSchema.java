@@ -1,7 +1,9 @@
 package io.omerta.scenarios.load;
 
-import io.omerta.scenarios.load.LevelSchema.Level;
-import io.omerta.scenarios.load.LevelSchema.Levels;
+import io.omerta.scenarios.load.schema.ExpectationSchema;
+import io.omerta.scenarios.load.schema.LevelSchema;
+import io.omerta.scenarios.load.schema.LevelSchema.Level;
+import io.omerta.scenarios.load.schema.LevelSchema.Levels;
 import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.schema.AnySchema;

@@ -7,7 +7,7 @@ import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Metric;

@@ -3,7 +3,7 @@ package io.omerta.scenarios.redteam;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.redteam.Benchmark.Ending;
 import io.omerta.scenarios.redteam.Benchmark.Entry;
-import io.omerta.scenarios.run.RunManifest;
+import io.omerta.scenarios.run.folder.RunManifest;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;

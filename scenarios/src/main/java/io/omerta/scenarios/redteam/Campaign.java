@@ -7,7 +7,7 @@ import io.omerta.scenarios.load.ChallengeLoader;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.ReplicationView;
+import io.omerta.scenarios.run.view.ReplicationView;
 import io.omerta.sim.agents.decision.UndecidedException;
 import io.omerta.sim.agents.llm.UnusableModelException;
 import io.omerta.sim.agents.redteam.Attacker;

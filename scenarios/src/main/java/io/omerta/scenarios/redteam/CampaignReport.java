@@ -2,7 +2,7 @@ package io.omerta.scenarios.redteam;
 
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.run.RunCommandLine;
-import io.omerta.scenarios.run.RunManifest;
+import io.omerta.scenarios.run.folder.RunManifest;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.Referee;
 import io.omerta.sim.agents.redteam.Scoreboard;

@@ -1,6 +1,8 @@
 package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.folder.RunDirectory;
+import io.omerta.scenarios.run.folder.TraceHash;
 import java.nio.file.Path;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ public interface KnownReplications {
     @Nullable
     FoundReplication find(String run, int replication);
 
-    /** The file that {@link EventLog} wrote of a replication, or null if nobody kept its events. */
+    /** The file that {@code EventLog} wrote of a replication, or null if nobody kept its events. */
     default @Nullable Path events(String run, int replication) {
         return null;
     }

@@ -47,7 +47,8 @@ public final class MeshNetwork {
     }
 
     /** Who is where. */
-    static NodePopulation population(NetworkModel model, RandomStreams places) {
+    @API(status = API.Status.INTERNAL)
+    public static NodePopulation population(NetworkModel model, RandomStreams places) {
         NetworkPreset preset = model.preset();
         NodePopulation all = model.nodes() instanceof NetworkModel.Listed listed
                 ? NodePopulation.of(preset, listed.members())

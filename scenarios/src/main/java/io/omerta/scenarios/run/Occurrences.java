@@ -44,7 +44,8 @@ public record Occurrences(long times, long of) {
     }
 
     /** Such as "0 of 100 seeds: probability below 2.95 %, with 95 % confidence", whatever the count. */
-    String wordsFromAbove(double level) {
+    @API(status = API.Status.INTERNAL)
+    public String wordsFromAbove(double level) {
         return count() + ": probability below " + percent(atMost(level)) + confidence(level);
     }
 

@@ -95,7 +95,8 @@ public record RunCommandLine(List<String> arguments, String file, String variant
     }
 
     /** For a POSIX shell. */
-    static String quoted(String argument) {
+    @API(status = API.Status.INTERNAL)
+    public static String quoted(String argument) {
         return argument.matches("[A-Za-z0-9_./=:,@%+-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 }

@@ -47,7 +47,8 @@ public record RunContext(
     }
 
     /** The same for what another command asks for. */
-    RunContext with(RunCommandLine other) {
+    @API(status = API.Status.INTERNAL)
+    public RunContext with(RunCommandLine other) {
         return new RunContext(threads, other, commit, dirty, clock, progress, cancellation, traces, known);
     }
 

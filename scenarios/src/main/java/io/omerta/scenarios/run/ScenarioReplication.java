@@ -2,6 +2,9 @@ package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.model.AgentServices;
+import io.omerta.scenarios.run.model.MeshModel;
+import io.omerta.scenarios.run.model.ScenarioModel;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.Trace;
@@ -51,7 +54,8 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
     }
 
     /** @param agents what they share, over all replications */
-    ScenarioReplication(Scenario scenario, TraceWatch watch, AgentServices agents) {
+    @API(status = API.Status.INTERNAL)
+    public ScenarioReplication(Scenario scenario, TraceWatch watch, AgentServices agents) {
         this(scenario, watch, any -> new PrimitiveKernel(any.queue()), agents);
     }
 

@@ -1,6 +1,12 @@
 package io.omerta.scenarios.run;
 
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.execute.EarlyRefusal;
+import io.omerta.scenarios.run.execute.HeapEstimate;
+import io.omerta.scenarios.run.execute.OutcomeAssembly;
+import io.omerta.scenarios.run.execute.ReplicationBatch;
+import io.omerta.scenarios.run.execute.Rounds;
+import io.omerta.scenarios.run.execute.VariantRun;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +21,8 @@ public final class ScenarioRun {
     private final List<VariantRun> variants;
 
     /** One that has not begun; {@link Rounds} runs it. */
-    ScenarioRun(Scenario scenario, RunContext context) {
+    @API(status = API.Status.INTERNAL)
+    public ScenarioRun(Scenario scenario, RunContext context) {
         HeapEstimate.requireRoom(scenario);
         this.scenario = scenario;
         this.context = context;
@@ -71,7 +78,8 @@ public final class ScenarioRun {
     }
 
     /** Replications asked for, of all variants; the most there may be where a precision ends them. */
-    static int replications(Scenario scenario) {
+    @API(status = API.Status.INTERNAL)
+    public static int replications(Scenario scenario) {
         return scenario.variants().isEmpty()
                 ? scenario.replications()
                 : scenario.variants().stream()
@@ -80,11 +88,13 @@ public final class ScenarioRun {
     }
 
     /** In their order; the scenario itself if it has none. */
-    List<VariantRun> variants() {
+    @API(status = API.Status.INTERNAL)
+    public List<VariantRun> variants() {
         return variants;
     }
 
-    boolean isComplete() {
+    @API(status = API.Status.INTERNAL)
+    public boolean isComplete() {
         return variants.stream().allMatch(VariantRun::isComplete);
     }
 
@@ -93,7 +103,8 @@ public final class ScenarioRun {
      *
      * @param startedMillis when it began, by the clock of its context
      */
-    RunOutcome outcome(long startedMillis) {
+    @API(status = API.Status.INTERNAL)
+    public RunOutcome outcome(long startedMillis) {
         List<OutcomeAssembly.Part> parts = variants.stream()
                 .map(VariantRun::part)
                 .filter(part -> !part.findings().isEmpty())

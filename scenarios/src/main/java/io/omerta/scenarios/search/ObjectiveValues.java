@@ -1,7 +1,7 @@
 package io.omerta.scenarios.search;
 
 import io.omerta.reports.text.NumberText;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.agents.search.SearchSpec;
 import io.omerta.sim.agents.search.SearchSpec.Objective;
 import io.omerta.sim.record.Metric;

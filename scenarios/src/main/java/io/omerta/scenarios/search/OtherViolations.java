@@ -1,7 +1,7 @@
 package io.omerta.scenarios.search;
 
 import io.omerta.reports.text.NumberText;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Verdict;

@@ -3,7 +3,7 @@ package io.omerta.scenarios.search;
 import io.omerta.scenarios.live.ModelAccess;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.InconclusiveRun;
+import io.omerta.scenarios.run.execute.InconclusiveRun;
 import io.omerta.sim.agents.decision.NoDecisionException;
 import io.omerta.sim.agents.decision.UndecidedException;
 import io.omerta.sim.agents.llm.UnusableModelException;

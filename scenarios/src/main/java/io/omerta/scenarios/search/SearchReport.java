@@ -3,7 +3,7 @@ package io.omerta.scenarios.search;
 import io.omerta.reports.answer.Quantity;
 import io.omerta.reports.text.NumberText;
 import io.omerta.reports.text.Sentence;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.agents.search.Search.Found;
 import io.omerta.sim.agents.search.Search.Trial;
 import io.omerta.sim.agents.search.SearchSpec;

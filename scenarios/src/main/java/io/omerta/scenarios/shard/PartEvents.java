@@ -1,10 +1,10 @@
 package io.omerta.scenarios.shard;
 
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.EventLog;
 import io.omerta.scenarios.run.KnownReplications;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.scenarios.run.folder.EventLog;
 import java.nio.file.Path;
 
 /**

@@ -1,8 +1,8 @@
 package io.omerta.scenarios.shard;
 
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.run.ReplicationBatch;
 import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.scenarios.run.execute.ReplicationBatch;
 import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.replication.Replications;
 import io.omerta.sim.study.ReplicationFindings;

@@ -1,7 +1,7 @@
 package io.omerta.scenarios.shard;
 
-import io.omerta.scenarios.run.ReplicationBatch;
 import io.omerta.scenarios.run.RunContext;
+import io.omerta.scenarios.run.execute.ReplicationBatch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

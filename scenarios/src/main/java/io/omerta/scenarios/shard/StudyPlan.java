@@ -4,7 +4,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.FoundReplication;
 import io.omerta.scenarios.run.KnownReplications;
-import io.omerta.scenarios.run.ReplicationBatch.Task;
+import io.omerta.scenarios.run.execute.ReplicationBatch.Task;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package io.omerta.scenarios.suite;
 
 import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.model.Suite;
-import io.omerta.scenarios.run.CoverageTable;
-import io.omerta.scenarios.run.FigureChecks;
 import io.omerta.scenarios.run.RunOutcome;
-import io.omerta.scenarios.run.RunSeries.Totals;
-import io.omerta.scenarios.run.TraceHash;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.execute.RunSeries.Totals;
+import io.omerta.scenarios.run.folder.TraceHash;
+import io.omerta.scenarios.run.model.CoverageTable;
+import io.omerta.scenarios.run.verdict.FigureChecks;
+import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;

@@ -1,7 +1,7 @@
 package io.omerta.scenarios.sweep;
 
 import io.omerta.reports.text.NumberText;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.stats.ChanceShare;
 import java.util.Arrays;
 import java.util.List;

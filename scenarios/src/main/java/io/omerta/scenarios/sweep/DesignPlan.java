@@ -4,7 +4,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.FoundReplication;
-import io.omerta.scenarios.run.ReplicationBatch.Task;
+import io.omerta.scenarios.run.execute.ReplicationBatch.Task;
 import io.omerta.scenarios.shard.ReplicationKey;
 import io.omerta.scenarios.shard.StudyPlan;
 import io.omerta.sim.kernel.Trace;

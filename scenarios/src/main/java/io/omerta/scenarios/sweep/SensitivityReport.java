@@ -5,9 +5,9 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sensitivity;
 import io.omerta.scenarios.model.Sensitivity.Factor;
 import io.omerta.scenarios.model.Sweep;
-import io.omerta.scenarios.run.EarlyEnds;
-import io.omerta.scenarios.run.IdleSettings;
-import io.omerta.scenarios.run.Warnings;
+import io.omerta.scenarios.run.warning.EarlyEnds;
+import io.omerta.scenarios.run.warning.UnusedSettings;
+import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
@@ -71,7 +71,7 @@ final class SensitivityReport {
         List<String> notes = new ArrayList<>(scenario.report().notes());
         // Every point sets every key, but maybe to its default. After as many points as there are keys, each has moved.
         IntStream.of(0, sensitivity.factors().size())
-                .mapToObj(point -> IdleSettings.of(sweep.points().get(point).scenario()))
+                .mapToObj(point -> UnusedSettings.of(sweep.points().get(point).scenario()))
                 .flatMap(List::stream)
                 .distinct()
                 .forEach(notes::add);

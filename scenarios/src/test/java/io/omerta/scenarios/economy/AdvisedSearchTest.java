@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.scenarios.live.ModelServer;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.InconclusiveRun;
+import io.omerta.scenarios.run.execute.InconclusiveRun;
 import io.omerta.scenarios.search.ScenarioSearch;
 import io.omerta.sim.agents.search.Search;
 import java.nio.file.Path;

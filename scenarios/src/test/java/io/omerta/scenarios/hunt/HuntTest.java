@@ -11,7 +11,7 @@ import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.Runs;
-import io.omerta.scenarios.run.UnmeasuredMetric;
+import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
 import java.nio.file.Files;

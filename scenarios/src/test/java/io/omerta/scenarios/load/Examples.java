@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Valid scenarios that together use every key and every kind of the language. */
-final class Examples {
+public final class Examples {
     static final String MINIMAL =
             """
             schema_version: 1
@@ -168,7 +168,7 @@ final class Examples {
               changes: [{transaction: "00", replace: observed_balance - reserved >= amount and, with: ""}]
             """;
 
-    static final String ECONOMY =
+    public static final String ECONOMY =
             """
             schema_version: 1
             name: test
@@ -283,7 +283,7 @@ final class Examples {
                 - {key: warm_up, from: 0, to: 5, unit: ms}
             """;
 
-    static final String ATTACK =
+    public static final String ATTACK =
             """
             schema_version: 1
             network: {preset: omerta, nodes: 60}
@@ -322,12 +322,12 @@ final class Examples {
 
     private Examples() {}
 
-    static Scenario load(String text, String... overrides) {
+    public static Scenario load(String text, String... overrides) {
         return ScenarioLoader.loadText("test.yaml", text, Path.of(""), List.of(overrides));
     }
 
     /** The whole message that a text gives, or "" if it is valid. */
-    static String messageOf(String text, String... overrides) {
+    public static String messageOf(String text, String... overrides) {
         try {
             load(text, overrides);
             return "";

@@ -3,8 +3,8 @@ package io.omerta.scenarios.load;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.scenarios.run.RunSetup;
 import io.omerta.scenarios.run.Runs;
+import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.record.RunResult;
 import java.nio.file.Path;

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.load.plugin.PluginClasses;
+import io.omerta.scenarios.load.plugin.PluginContent;
+import io.omerta.scenarios.load.plugin.PluginSources;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.ScenarioFolder;
-import io.omerta.scenarios.run.FailedRun;
 import io.omerta.scenarios.run.ScenarioFile;
+import io.omerta.scenarios.run.execute.FailedRun;
 import io.omerta.sim.record.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;

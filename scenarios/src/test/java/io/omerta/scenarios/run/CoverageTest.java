@@ -3,6 +3,7 @@ package io.omerta.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.run.model.CoverageTable;
 import io.omerta.sim.record.Table;
 import java.util.List;
 import org.junit.jupiter.api.Test;

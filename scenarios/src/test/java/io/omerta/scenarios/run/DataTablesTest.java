@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.RecordedChurn;
 import io.omerta.sim.network.measured.SessionTable.Session;

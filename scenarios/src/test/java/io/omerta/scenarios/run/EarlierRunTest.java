@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.folder.RunDirectory;
+import io.omerta.scenarios.run.folder.TraceHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.execute.HeapEstimate;
+import io.omerta.scenarios.run.execute.HeapEstimateTest;
+import io.omerta.scenarios.run.model.ScenarioModel;
+import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import io.omerta.sim.stats.Observation;
 import java.lang.management.ManagementFactory;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.reports.answer.Answer;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.chart.ModelHighlights;
 import io.omerta.scenarios.sweep.SweepReport;
 import io.omerta.sim.kernel.Trace;
 import io.omerta.sim.record.Highlights;

@@ -3,6 +3,8 @@ package io.omerta.scenarios.run;
 import com.sun.management.ThreadMXBean;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.model.AgentServices;
+import io.omerta.scenarios.run.model.ScenarioModel;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.stats.Observation;

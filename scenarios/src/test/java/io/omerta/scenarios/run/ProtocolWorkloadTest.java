@@ -9,6 +9,7 @@ import io.omerta.reports.view.PerfettoTrace;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.view.ReplicationView;
 import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.replication.Replications;
 import io.omerta.sim.study.ReplicationFindings;

@@ -7,6 +7,7 @@ import io.omerta.scenarios.load.AttackFolder;
 import io.omerta.scenarios.load.AttackFolder.Entry;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.model.CoverageTable;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import java.nio.file.Path;

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /** Small scenarios and what it takes to run them. */
 public final class Runs {
     /** About six thousand events a replication: several marks, and quick. */
-    static final String GOSSIP =
+    public static final String GOSSIP =
             """
             schema_version: 1
             name: small-gossip
@@ -30,7 +30,7 @@ public final class Runs {
             workload: {type: gossip, messages: 20, interval: 1 s, fanout: 5}
             """;
 
-    static final String GOSSIP_VARIANTS = GOSSIP
+    public static final String GOSSIP_VARIANTS = GOSSIP
             + """
             variants:
               - {name: fanout-3, set: {workload.fanout: 3}}
@@ -39,12 +39,12 @@ public final class Runs {
 
     private Runs() {}
 
-    static Scenario scenario(String text, String... overrides) {
+    public static Scenario scenario(String text, String... overrides) {
         return ScenarioLoader.loadText("small.yaml", text, Path.of(""), List.of(overrides));
     }
 
     /** The estimates of a run by their names. */
-    static Map<String, Double> metrics(RunOutcome outcome) {
+    public static Map<String, Double> metrics(RunOutcome outcome) {
         Map<String, Double> seen = new TreeMap<>();
         outcome.result()
                 .metrics()
@@ -52,7 +52,7 @@ public final class Runs {
         return seen;
     }
 
-    static Verdict verdict(RunOutcome outcome, String id) {
+    public static Verdict verdict(RunOutcome outcome, String id) {
         return outcome.result().verdicts().stream()
                 .filter(verdict -> verdict.id().equals(id))
                 .findFirst()
@@ -60,7 +60,7 @@ public final class Runs {
     }
 
     /** The estimates of a scenario in which everything must hold. */
-    static Map<String, Double> metricsOfHeld(String text) {
+    public static Map<String, Double> metricsOfHeld(String text) {
         RunOutcome outcome = run(scenario(text));
         outcome.result()
                 .verdicts()
@@ -81,7 +81,7 @@ public final class Runs {
         return points;
     }
 
-    static RunOutcome run(Scenario scenario, CancellationToken cancellation, RunContext.TraceSinks traces) {
+    public static RunOutcome run(Scenario scenario, CancellationToken cancellation, RunContext.TraceSinks traces) {
         return ScenarioRun.run(scenario, context(cancellation, traces));
     }
 

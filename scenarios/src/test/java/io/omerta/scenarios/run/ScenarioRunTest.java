@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.execute.FailedRun;
+import io.omerta.scenarios.run.folder.TraceHash;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;

@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.chart.VariantDifferences;
+import io.omerta.scenarios.run.execute.FailedRun;
+import io.omerta.scenarios.run.execute.RunSeries;
+import io.omerta.scenarios.run.folder.TraceHash;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
 import io.omerta.sim.record.Table;

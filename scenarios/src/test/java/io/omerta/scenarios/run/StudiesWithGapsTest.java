@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.run.execute.ReplicationBatch;
 import io.omerta.scenarios.search.SearchReport;
 import io.omerta.scenarios.shard.ReplicationKey;
 import io.omerta.scenarios.sweep.DesignPlan;

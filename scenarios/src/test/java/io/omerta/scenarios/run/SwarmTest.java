@@ -10,6 +10,11 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Swarm;
+import io.omerta.scenarios.run.chart.SwarmTable;
+import io.omerta.scenarios.run.execute.EarlyRefusal;
+import io.omerta.scenarios.run.verdict.EvidenceBadge;
+import io.omerta.scenarios.run.warning.EarlyEnds;
+import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.sim.agents.decision.Mind.Evidence;
 import io.omerta.sim.random.RandomStreams;
 import java.io.IOException;
@@ -144,12 +149,12 @@ class SwarmTest {
                 "swarm={omit: [faults], vary: [{key: workload.fanout, values: [2, 5]},"
                         + " {key: \"expect[0].at_least\", values: [1, 1000000]}]}");
 
-        List<String> warnings = IdleSettings.of(scenario);
+        List<String> warnings = UnusedSettings.of(scenario);
 
         assertEquals(2, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).contains("of expect[0].at_least has no effect"), warnings::toString);
         assertTrue(warnings.get(1).contains("nothing to omit from faults"), warnings::toString);
-        assertEquals(List.of(), IdleSettings.of(Runs.scenario(SWARM)));
+        assertEquals(List.of(), UnusedSettings.of(Runs.scenario(SWARM)));
     }
 
     @Test
@@ -159,7 +164,7 @@ class SwarmTest {
                 "faults[0].nodes={fraction: 0.02}",
                 "swarm={vary: [{key: network.nodes, values: [60, 10, 12]}]}");
 
-        List<String> warnings = IdleSettings.of(scenario);
+        List<String> warnings = UnusedSettings.of(scenario);
 
         assertTrue(
                 warnings.get(0).contains("where swarm testing draws network.nodes: 10, faults[0] has no node"),

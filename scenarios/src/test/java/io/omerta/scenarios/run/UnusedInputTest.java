@@ -4,6 +4,7 @@ import static io.omerta.scenarios.run.DataRuns.assertSays;
 import static io.omerta.scenarios.run.DataRuns.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.sim.record.RunResult;
 import java.nio.file.Path;
 import java.util.List;

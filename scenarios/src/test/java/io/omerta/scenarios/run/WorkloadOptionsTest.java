@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.reports.answer.Answer;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.compare.ModelChanges;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.omerta.node.machine.Guests;
-import io.omerta.node.rent.SshKey;
+import io.omerta.node.rent.consumer.SshKey;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;

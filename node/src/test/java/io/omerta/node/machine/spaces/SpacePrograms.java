@@ -16,7 +16,7 @@ import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.QemuMachines;
 import io.omerta.node.mesh.MeshSettings;
 import io.omerta.node.noise.StaticKey;
-import io.omerta.node.rent.SshKey;
+import io.omerta.node.rent.consumer.SshKey;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.udp.UdpSettings;

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.protocol;
 
-import io.omerta.protocol.explore.Cast;
-import io.omerta.protocol.explore.ValueReader;
+import io.omerta.protocol.explore.setup.Cast;
+import io.omerta.protocol.explore.setup.ValueReader;
 import io.omerta.protocol.language.model.TriggerModel;
 import io.omerta.protocol.language.model.VariableModel;
 import io.omerta.protocol.language.source.Spelling;

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.protocol;
 
 import io.omerta.protocol.crypto.RecentlyUsed;
-import io.omerta.protocol.explore.ParameterText;
+import io.omerta.protocol.explore.setup.ParameterText;
 import io.omerta.protocol.language.check.CheckedProtocol;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.language.check.ImportSource;

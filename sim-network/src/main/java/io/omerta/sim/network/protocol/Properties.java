@@ -2,7 +2,7 @@ package io.omerta.sim.network.protocol;
 
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
-import io.omerta.protocol.explore.PropertyScope;
+import io.omerta.protocol.explore.setup.PropertyScope;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.PropertyModel;
 import io.omerta.protocol.machine.Fault;

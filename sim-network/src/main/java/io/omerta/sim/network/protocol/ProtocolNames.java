@@ -1,7 +1,7 @@
 package io.omerta.sim.network.protocol;
 
-import io.omerta.protocol.explore.Cast;
-import io.omerta.protocol.explore.ValueReader;
+import io.omerta.protocol.explore.setup.Cast;
+import io.omerta.protocol.explore.setup.ValueReader;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.language.model.NativeModel;

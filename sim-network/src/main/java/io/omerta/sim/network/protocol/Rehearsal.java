@@ -1,6 +1,6 @@
 package io.omerta.sim.network.protocol;
 
-import io.omerta.protocol.explore.Cast;
+import io.omerta.protocol.explore.setup.Cast;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.machine.MachineSpec;
 import io.omerta.protocol.machine.TransactionSpec;

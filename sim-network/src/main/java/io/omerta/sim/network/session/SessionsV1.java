@@ -1,9 +1,9 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.account.ChainTrust;
-import io.omerta.protocol.account.SettledTrust;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v1.account.SettledTrust;
 import io.omerta.sim.network.session.check.AuthorizedLock;
 import io.omerta.sim.network.session.check.Conservation;
 import io.omerta.sim.network.session.check.EndsInTime;

@@ -2,7 +2,7 @@ package io.omerta.sim.network.session.check;
 
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
-import io.omerta.protocol.explore.Exemption;
+import io.omerta.protocol.explore.setup.Exemption;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.Execution;
 import io.omerta.protocol.machine.PropertyEvaluator;

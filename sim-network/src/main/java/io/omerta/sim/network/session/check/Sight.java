@@ -1,6 +1,6 @@
 package io.omerta.sim.network.session.check;
 
-import io.omerta.protocol.explore.PropertyScope;
+import io.omerta.protocol.explore.setup.PropertyScope;
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.machine.MachineView;

@@ -1,0 +1,255 @@
+package io.omerta.node.rent.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.egress.PrivateNetwork;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.Wish;
+import io.omerta.node.rent.consumer.ConsumerService;
+import io.omerta.node.rent.consumer.Rental;
+import io.omerta.node.rent.consumer.Rented;
+import io.omerta.node.rent.consumer.WishReader;
+import io.omerta.node.rent.offer.Offer;
+import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.rent.provider.ProviderService;
+import io.omerta.node.rent.socket.MachineDesk;
+import io.omerta.node.swarm.Jobs;
+import io.omerta.node.tunnel.Tunnels;
+import io.omerta.node.wallet.Amount;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The owner's commands about machines. */
+final class DeskCommands implements MachineDesk.Handler {
+    private static final String LOST =
+            "there is no VM: its lock still waits for witnesses, or its session was lost when a backup"
+                    + " was restored; \"omerta node wallet\" shows what it has cost";
+
+    private static final int PORT_MAX = 65_535;
+    private static final long TELL_SECONDS = 10;
+    private static final long RENEWAL_SECONDS_MAX = 600;
+
+    private final ConsumerService tenant;
+    private final @Nullable ProviderService landlord;
+    private final PortConnections connections;
+    private final Supplier<List<String>> troubles;
+    private final WishReader wishes;
+    private final SwarmCommands swarms;
+
+    /** @param troubles says which machines cannot be removed */
+    DeskCommands(
+            ConsumerService tenant,
+            @Nullable ProviderService landlord,
+            Tunnels tunnels,
+            Jobs jobs,
+            Supplier<List<String>> troubles) {
+        this.troubles = troubles;
+        this.tenant = tenant;
+        this.landlord = landlord;
+        this.connections = new PortConnections(tunnels);
+        this.wishes = new WishReader(tenant);
+        this.swarms = new SwarmCommands(tenant, jobs, wishes);
+    }
+
+    @Override
+    public @Nullable JsonNode answer(JsonNode request, MachineDesk.Client client) throws IOException {
+        String command = request.path("command").asText();
+        String id = request.path("id").asText().toLowerCase(Locale.ROOT);
+        return switch (command) {
+            case "offers" -> offers(request.path("wish"));
+            case "request" -> {
+                rent(request, client);
+                yield null;
+            }
+            case "keep" -> {
+                tenant.keep(tenant.find(id));
+                yield object();
+            }
+            case "extend" -> extend(tenant.tenancy(id).rented, request, client);
+            case "list" -> list();
+            case "release" -> release(id);
+            case "console" -> object().put("text", tenant.console(tenant.find(id)));
+            case "forward" -> object().put(
+                            "port",
+                            tenant.tenancy(id)
+                                    .forward(port(request, "local_port", 0), port(request, "machine_port", 1)));
+            case "close_forward" -> {
+                tenant.tenancy(id).closeForward(port(request, "local_port", 1));
+                yield object();
+            }
+            case "find" -> rented(tenant.tenancy(id).rented);
+            case "connect" -> {
+                connections.open(tenant.tenancy(id), port(request, "machine_port", 1), request, client);
+                yield null;
+            }
+            case "end_input" -> connections.endInput(request);
+            case "ended" -> connections.ended(request);
+            case "fetch_image" -> {
+                tenant.imageChoice()
+                        .fetchSmall(wishes.provider(request.path("provider").asText()), client);
+                yield object();
+            }
+            case "rented_out" -> rentedOut();
+            default -> swarms.answer(command, request);
+        };
+    }
+
+    private static ObjectNode object() {
+        return MachineDesk.JSON.createObjectNode();
+    }
+
+    /** A machine of which whoever asked does not hear is given back. */
+    private void rent(JsonNode request, MachineDesk.Client client) throws IOException {
+        boolean lent = request.path("lent").asBoolean();
+        Wish wish = wishes.read(request);
+        Rented rented = lent ? tenant.borrow(wish, client) : tenant.request(wish, client);
+        try {
+            if (lent) {
+                tenant.lend(rented, client.channel()); // before the answer, which "keep" may follow at once
+            }
+            client.done(rented(rented).put("lent", lent));
+        } catch (IOException gone) {
+            tenant.release(rented);
+            throw gone;
+        }
+        if (!lent) {
+            MachineDesk.closeQuietly(client.channel());
+        }
+    }
+
+    /** Waits for a renewal unless that takes long; it goes on without whoever asked. */
+    private ObjectNode extend(Rented rented, JsonNode request, MachineDesk.Client client) throws IOException {
+        long seconds = request.path("seconds").asLong();
+        long microsPerHourMax = request.path("micros_per_hour_max").asLong();
+        if (seconds < 0 || seconds > WishReader.SECONDS_MAX) {
+            throw new RentException(
+                    "a VM is extended by up to 366 days at once; ask for less, and extend it again later");
+        }
+        Rental rental = tenant.rental(rented);
+        CompletableFuture<String> outcome = rental.extend(seconds, microsPerHourMax);
+        for (long waited = 0;
+                !outcome.isDone() && !rental.waitsLong() && waited < RENEWAL_SECONDS_MAX;
+                waited += TELL_SECONDS) {
+            client.line(
+                    waited == 0
+                            ? "renewing " + rented.id()
+                            : "still waiting for the new session; a provider that does not trust this node needs two minutes");
+            String unused = outcome.copy()
+                    .completeOnTimeout("", TELL_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        }
+        ObjectNode answer = rental.describe(object().put("id", rented.id()));
+        if (!outcome.getNow("").isEmpty()) {
+            throw new RentException("the VM " + rented.id() + " was not renewed: " + outcome.join());
+        }
+        return answer.put("seconds", rental.current().seconds())
+                .put("credits_per_hour", Amount.text(rental.current().microsPerHour()));
+    }
+
+    private static int port(JsonNode request, String key, int min) {
+        int port = request.path(key).asInt(-1);
+        if (port < min || port > PORT_MAX) {
+            throw new RentException("a port is a number from " + min + " to " + PORT_MAX);
+        }
+        return port;
+    }
+
+    /** @param wish for which it is also said what an hour would cost at most; may be missing */
+    private ObjectNode offers(JsonNode wish) throws IOException {
+        List<Offer> all = tenant.offers();
+        ObjectNode answer = object();
+        if (wish.isObject()) {
+            answer.put("micros_per_hour_max", Offer.dearest(wishes.read(wish), all));
+        }
+        ArrayNode offers = answer.putArray("offers");
+        all.forEach(offer -> offers.addObject()
+                .put("provider", offer.provider().toHex())
+                .put("free", offer.free())
+                .put("cpus", offer.cpus())
+                .put("memory_bytes", offer.memoryBytes())
+                .put("scratch_bytes", offer.scratchBytes())
+                .put("hours", offer.hours())
+                .put("renews", offer.renews())
+                .put("credits_per_hour", Amount.text(offer.microsPerHour()))
+                .put("architecture", offer.architecture().word())
+                .put("price", offer.price().text())
+                .put("confined", offer.confined())
+                .put("accelerator", offer.speed().accelerator())
+                .put("boot_seconds", (offer.speed().bootMillis() + 999) / 1_000)
+                .put("round_trip_ms", Math.round(offer.roundTripMillis() * 10) / 10.0));
+        return answer;
+    }
+
+    private ObjectNode rented(Rented rented) {
+        return object().put("id", rented.id())
+                .put("session", rented.session().toHex())
+                .put("provider", rented.provider().toHex())
+                .put("key", tenant.key().file().toAbsolutePath().toString())
+                .put("credits_per_hour", Amount.text(rented.microsPerHour()));
+    }
+
+    private ObjectNode list() {
+        ObjectNode answer = object();
+        ArrayNode machines = answer.putArray("machines");
+        for (Rented rented : tenant.list()) {
+            Rental rental = tenant.rental(rented);
+            Payment.Standing standing = rental.standing();
+            ObjectNode machine = machines.addObject()
+                    .put("id", rented.id())
+                    .put("provider", rented.provider().toHex())
+                    .put("image", rented.image())
+                    .put("network", rented.network())
+                    .put("name", rented.network().isEmpty() ? "" : PrivateNetwork.nameOf(rented.number()))
+                    .put("cpus", rented.size().cpus())
+                    .put("memory_bytes", rented.size().memoryBytes())
+                    .put("state", standing.stage().name().toLowerCase(Locale.ROOT))
+                    .put("since", Instant.ofEpochMilli(rented.sinceMillis()).toString())
+                    .put("seconds", rental.current().seconds())
+                    .put("credits_per_hour", Amount.text(rental.current().microsPerHour()))
+                    .put("credits_paid", Amount.text(standing.paidMicros()))
+                    .put("problem", tenant.isLost(rented) ? LOST : standing.problem());
+            if (standing.stage() == Payment.Stage.RUNNING) {
+                rental.describe(machine);
+                tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds)
+                        .put("silent_because", tenant.obstacle(rented.provider())));
+            }
+            ObjectNode forwards = machine.putObject("forwarded_ports");
+            tenant.forwards(rented)
+                    .forEach(forward -> forwards.put(Integer.toString(forward.port()), forward.machinePort()));
+            ObjectNode refusals = machine.putObject("refused_places");
+            tenant.refusals(rented).forEach(refusals::put);
+        }
+        return answer;
+    }
+
+    private ObjectNode release(String id) {
+        Rented rented = tenant.find(id);
+        tenant.release(rented);
+        return rented(rented);
+    }
+
+    private ObjectNode rentedOut() {
+        ObjectNode answer = object();
+        ArrayNode machines = answer.putArray("machines");
+        if (landlord != null) {
+            landlord.hosted().forEach(vm -> machines.addObject()
+                    .put("session", vm.session().toHex())
+                    .put("consumer", vm.consumer().toHex())
+                    .put("state", vm.state())
+                    .put("cpus", vm.size().cpus())
+                    .put("memory_bytes", vm.size().memoryBytes())
+                    .put("seconds", vm.seconds())
+                    .put("running", vm.runs()));
+        }
+        ArrayNode notGone = answer.putArray("not_gone");
+        troubles.get().forEach(notGone::add);
+        return answer;
+    }
+}

@@ -1,0 +1,192 @@
+package io.omerta.node.rent.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.rent.consumer.ConsumerService;
+import io.omerta.node.rent.consumer.Rented;
+import io.omerta.node.rent.consumer.WishReader;
+import io.omerta.node.rent.shell.GuestCommand;
+import io.omerta.node.rent.shell.GuestFiles;
+import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.rent.socket.MachineDesk;
+import io.omerta.node.swarm.Jobs;
+import io.omerta.node.swarm.Pool;
+import io.omerta.node.swarm.TaskPlan;
+import io.omerta.node.wallet.Amount;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The versioned interface for programs (node/docs/local-api.md). It adds what the command line does in its own process. */
+final class LocalApi implements MachineDesk.Handler {
+    private static final int VERSION = 1;
+    private static final long STATUS_MILLIS = 1_000;
+
+    private final ConsumerService tenant;
+    private final Jobs jobs;
+    private final MachineDesk.Handler commands;
+    private final RentedMachines machines;
+    private final Path nodeFolder;
+    private final Map<String, Pool> pools = new ConcurrentHashMap<>();
+
+    /**
+     * @param socket in a subfolder of the node's folder
+     * @param commands answers all other requests
+     */
+    LocalApi(Path socket, ConsumerService tenant, Jobs jobs, MachineDesk.Handler commands) {
+        this.tenant = tenant;
+        this.jobs = jobs;
+        this.commands = commands;
+        this.machines = new RentedMachines(socket);
+        this.nodeFolder = socket.resolveSibling("..");
+    }
+
+    @Override
+    public @Nullable JsonNode answer(JsonNode request, MachineDesk.Client client) throws Exception {
+        if (request.has("api") && request.get("api").asInt() != VERSION) {
+            throw new RentException("this node has version " + VERSION + " of the local API, not " + request.get("api")
+                    + "; use a node and a client of the same release");
+        }
+        return switch (request.path("command").asText()) {
+            case "version" -> object().put("api", VERSION);
+            case "images" -> images();
+            case "exec" -> exec(request, client);
+            case "upload" -> {
+                GuestFiles files = new GuestFiles(machines, machine(request));
+                yield object().put(
+                                "bytes",
+                                client.<Long>whileConnected(() ->
+                                        files.upload(local(request), text(request, "path"), List.of(nodeFolder))));
+            }
+            case "download" -> {
+                GuestFiles files = new GuestFiles(machines, machine(request));
+                long bytesMax = request.path("bytes_max").asLong(TaskPlan.NONE.outputBytesMax());
+                yield object().put(
+                                "bytes",
+                                client.<Long>whileConnected(() ->
+                                        files.download(text(request, "path"), local(request), Math.max(0, bytesMax))));
+            }
+            case "pool" -> pool(request, client);
+            case "pool_scale" -> scale(request);
+            default -> commands.answer(request, client);
+        };
+    }
+
+    private static ObjectNode object() {
+        return MachineDesk.JSON.createObjectNode();
+    }
+
+    private static String text(JsonNode request, String key) {
+        if (!request.path(key).isTextual()) {
+            throw new RentException("the request needs the string \"" + key + "\"");
+        }
+        return request.get(key).asText();
+    }
+
+    private static Path local(JsonNode request) {
+        Path path = Path.of(text(request, "local"));
+        if (!path.isAbsolute()) {
+            throw new RentException("\"local\" must be an absolute path, not " + path);
+        }
+        return path;
+    }
+
+    private String machine(JsonNode request) {
+        machines.retain(tenant.list().stream().map(Rented::id).collect(Collectors.toSet()));
+        return tenant.tenancy(text(request, "id")).rented.id();
+    }
+
+    private JsonNode images() throws IOException {
+        ObjectNode answer = object();
+        ArrayNode images = answer.putArray("images");
+        tenant.images().all().forEach((name, image) -> images.addObject()
+                .put("name", name)
+                .put("bytes", image.bytes())
+                .put("architecture", image.architecture().word()));
+        return answer;
+    }
+
+    private JsonNode exec(JsonNode request, MachineDesk.Client client) throws Exception {
+        GuestCommand command = new GuestCommand(machines, machine(request), GuestCommand.newName());
+        byte[] input = Base64.getDecoder().decode(request.path("input").asText());
+        GuestCommand.Exit exit = client.whileConnected(() -> command.run(
+                text(request, "line"),
+                input,
+                request.path("seconds").asLong(),
+                events(client, "out"),
+                events(client, "err")));
+        return object().put("exit_code", exit.status()).put("timed_out", exit.timedOut());
+    }
+
+    private static OutputStream events(MachineDesk.Client client, String key) {
+        return new OutputStream() {
+            @Override
+            public void write(int octet) {
+                write(new byte[] {(byte) octet}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] content, int from, int length) {
+                try {
+                    client.write(object().put(key, Arrays.copyOfRange(content, from, from + length)));
+                } catch (IOException disconnected) {
+                    // The command is being killed.
+                }
+            }
+        };
+    }
+
+    /** Sends the status until that fails because the client has gone. */
+    private JsonNode pool(JsonNode request, MachineDesk.Client client) throws IOException, InterruptedException {
+        if (request.path("micros_max").asLong(-1) < 0) {
+            throw new RentException("a pool needs a spending limit, \"micros_max\"; 0 takes only free VMs");
+        }
+        ObjectNode job = request.<ObjectNode>deepCopy()
+                .put("count", Pool.STARTS_MAX)
+                .put("machines", 1)
+                .put("tries", 1)
+                .put("away", false);
+        Pool pool = jobs.beginPool(new SwarmCommands(tenant, jobs, new WishReader(tenant)).order(job));
+        pools.put(pool.id(), pool);
+        try (pool) {
+            while (true) {
+                Pool.Status status = pool.poll();
+                for (String event : status.events()) {
+                    client.line(event);
+                }
+                ObjectNode json = object().put("id", pool.id())
+                        .put("credits", Amount.text(status.micros()))
+                        .put("waiting_for", status.waitingFor());
+                json.set("workers", MachineDesk.JSON.valueToTree(status.workers()));
+                client.write(object().set("pool", json));
+                if (!status.ended().isEmpty()) {
+                    throw new RentException(DeskClient.printable(status.ended()));
+                }
+                Thread.sleep(STATUS_MILLIS);
+            }
+        } finally {
+            pools.remove(pool.id());
+        }
+    }
+
+    private JsonNode scale(JsonNode request) throws IOException {
+        Pool pool = pools.get(text(request, "id"));
+        if (pool == null) {
+            throw new RentException("the pool " + request.get("id") + " has ended");
+        }
+        pool.scale(
+                request.path("size").asInt(-1),
+                request.path("keep").valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
+        return object();
+    }
+}

@@ -1,0 +1,382 @@
+package io.omerta.node.rent.api;
+
+import io.omerta.node.egress.Names;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.link.LinkListener;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.QemuCheck;
+import io.omerta.node.peer.LivePeer;
+import io.omerta.node.peer.SessionBook;
+import io.omerta.node.platform.Architecture;
+import io.omerta.node.rent.consumer.ConsumerService;
+import io.omerta.node.rent.consumer.JobFleet;
+import io.omerta.node.rent.consumer.Obstacles;
+import io.omerta.node.rent.consumer.Rented;
+import io.omerta.node.rent.consumer.WishReader;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.OfferTerms;
+import io.omerta.node.rent.offer.PartFetch;
+import io.omerta.node.rent.offer.Questions;
+import io.omerta.node.rent.payment.Payments;
+import io.omerta.node.rent.provider.HostedVm;
+import io.omerta.node.rent.provider.Hosting;
+import io.omerta.node.rent.provider.LockAdmission;
+import io.omerta.node.rent.socket.MachineDesk;
+import io.omerta.node.swarm.Jobs;
+import io.omerta.node.tunnel.Traffic;
+import io.omerta.node.tunnel.Tunnels;
+import io.omerta.node.udp.UdpMesh;
+import io.omerta.protocol.transaction.ComputePort;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Signature;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Everything about machines in a node: what it rents out, what it has rented, and the questions of others about both. */
+public final class RentalServices implements ComputePort, AutoCloseable {
+    /** What a node rents out. */
+    public enum Kind {
+        NONE,
+        PROCESS,
+        QEMU
+    }
+
+    /**
+     * What the office needs of its node.
+     *
+     * @param folder of the node
+     * @param connected whether a peer can be reached
+     * @param neighbours the peers that can be
+     * @param log takes a line for whoever runs the node
+     * @param architecture of the VMs that it provides
+     * @param ids the short id of the peer that has a name
+     */
+    public record Setup(
+            Kind kind,
+            Path folder,
+            Supplier<OfferTerms> offered,
+            Names names,
+            Predicate<PeerId> connected,
+            Supplier<List<PeerId>> neighbours,
+            Consumer<String> log,
+            Architecture architecture,
+            Function<String, Optional<String>> ids) {
+        /** For this computer's architecture, and peers without names. */
+        public Setup(
+                Kind kind,
+                Path folder,
+                Supplier<OfferTerms> offered,
+                Names names,
+                Predicate<PeerId> connected,
+                Supplier<List<PeerId>> neighbours,
+                Consumer<String> log) {
+            this(
+                    kind,
+                    folder,
+                    offered,
+                    names,
+                    connected,
+                    neighbours,
+                    log,
+                    Architecture.host(),
+                    name -> Optional.empty());
+        }
+    }
+
+    private static final int ANSWERS_AT_ONCE = 4;
+
+    private final Setup setup;
+
+    private final ImageStore images;
+    private final Tunnels tunnels;
+    private final Hosting hosting;
+    private final ExecutorService answering = Executors.newFixedThreadPool(ANSWERS_AT_ONCE, task -> daemon(task));
+    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> daemon(task));
+
+    private volatile @Nullable PeerId self;
+
+    private boolean isClosed;
+    private volatile @Nullable UdpMesh mesh;
+    private volatile @Nullable ConsumerService tenant;
+    private volatile @Nullable Jobs jobs;
+    private volatile @Nullable MachineDesk desk;
+
+    private RentalServices(Setup setup, SessionBook book) throws IOException {
+        this.setup = setup;
+
+        this.images = new ImageStore(setup.folder().resolve("images"));
+        images.forgetHalfReceived();
+
+        this.tunnels = new Tunnels(this::carry);
+        this.hosting = new Hosting(
+                new Hosting.Ports(
+                        setup.folder().resolve("machines"),
+                        setup.offered(),
+                        images,
+                        tunnels,
+                        this::ask,
+                        this::isConnected,
+                        setup.log()),
+                setup.kind() != Kind.NONE,
+                setup.kind() == Kind.QEMU ? QemuCheck.find(setup.architecture()) : null,
+                book);
+    }
+
+    private static Thread daemon(Runnable task) {
+        Thread thread = new Thread(task, "renting");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /**
+     * Removes what an earlier life has left.
+     *
+     * @param book of the peer, before it repeats its journal
+     * @throws IOException if this computer lacks what machines need, with the remedy
+     */
+    public static RentalServices open(Setup setup, SessionBook book) throws IOException {
+        return new RentalServices(setup, book);
+    }
+
+    private void carry(PeerId to, byte[] message) {
+        UdpMesh open = mesh;
+        if (open != null) {
+            open.sendTunnelled(to, message);
+        }
+    }
+
+    private CompletableFuture<byte[]> ask(PeerId peer, byte[] question, Duration patience) {
+        if (Objects.equals(peer, self)) {
+            return CompletableFuture.supplyAsync(() -> answered(peer, question), answering);
+        }
+        UdpMesh open = mesh;
+        return open == null
+                ? CompletableFuture.failedFuture(new IOException("the node is still starting"))
+                : open.request(peer, question, patience);
+    }
+
+    private String obstacle(PeerId peer) {
+        UdpMesh open = mesh;
+        return open == null ? "" : Obstacles.of(open, peer);
+    }
+
+    /** Hears what a link tells another listener, and turns away locks that would not be served. */
+    public LinkListener before(LinkListener next) {
+        return new LockAdmission(next, hosting::refusesLock, hosting::refusesAmount, setup.log()) {
+            @Override
+            public void joined(PeerId peer) {
+                tunnels.connected(peer, true);
+                super.joined(peer);
+            }
+
+            @Override
+            public void left(PeerId peer) {
+                tunnels.connected(peer, false);
+                super.left(peer);
+            }
+        };
+    }
+
+    /**
+     * Begins, when the peer has repeated its journal and the mesh is open.
+     *
+     * @param socket by which the owner's commands come
+     */
+    public synchronized void serve(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
+        hosting.serve(peer::command);
+        if (tenant == null && !isClosed) {
+            openDesk(opened, peer, own, socket);
+        }
+    }
+
+    /**
+     * Lets a provider that has no neighbours use its own VMs. Its peer does not act until it has one, and a free lease needs no peer.
+     * Does nothing while paid rentals are on record, since only the peer knows their state.
+     */
+    public synchronized void serveAlone(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
+        if (setup.kind() == Kind.QEMU
+                && tenant == null
+                && !isClosed
+                && Rented.readAll(setup.folder().resolve("rented")).stream()
+                        .allMatch(rented -> rented.microsPerHour() == 0)) {
+            hosting.takeOnlyLeases();
+            openDesk(opened, peer, own, socket);
+        }
+    }
+
+    private void openDesk(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
+        mesh = opened;
+        self = own;
+        tunnels.loopBack(own);
+        hosting.belongTo(own, peer::nowMillis);
+
+        ConsumerService mine = new ConsumerService(
+                new ConsumerService.Ports(
+                        own,
+                        Payments.of(peer, setup.connected()),
+                        this::ask,
+                        () -> Stream.concat(setup.neighbours().get().stream(), Stream.of(own))
+                                .toList(),
+                        this::obstacle,
+                        tunnels,
+                        setup.names(),
+                        peer::nowMillis,
+                        setup.ids()),
+                images,
+                setup.folder().resolve("rented"),
+                setup.log());
+        tenant = mine;
+        opened.onTunnel(tunnels::received);
+        opened.onRequest(new Questions(this::answered, answering));
+
+        WishReader wishes = new WishReader(mine);
+        Path swarms = setup.folder().resolve("swarms");
+        mine.remember(network -> Jobs.isKept(swarms, network));
+        MachineDesk forOwner = MachineDesk.open(socket); // before the jobs, which reach their machines through it
+        desk = forOwner;
+        Jobs ofOwner = Jobs.open(
+                swarms,
+                order -> new JobFleet(mine, socket, wishes.read(order.machine()).in(order)),
+                setup.log());
+        jobs = ofOwner;
+        forOwner.serves(new LocalApi(
+                socket, mine, ofOwner, new DeskCommands(mine, hosting.landlord(), tunnels, ofOwner, this::troubles)));
+        var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+        unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
+    }
+
+    private void forgetImages() {
+        try {
+            images.forgetUnused();
+        } catch (IOException e) {
+            setup.log().accept("unused images cannot be dropped: " + FileTrouble.describe(e));
+        }
+    }
+
+    private void look() {
+        try {
+            ConsumerService mine = tenant;
+            if (mine != null) {
+                mine.look();
+            }
+            hosting.look();
+        } catch (RuntimeException e) {
+            setup.log().accept("rented VMs cannot be checked: " + e.getMessage());
+        }
+    }
+
+    public byte[] answered(PeerId from, byte[] content) {
+        Note question = Note.read(content);
+        if (question == null) {
+            return Note.refusal("this is no question").encode();
+        }
+        try {
+            ConsumerService mine = tenant;
+            byte[] part = mine != null && mine.isReservingWith(from) ? PartFetch.answer(images, question) : null;
+            return part != null ? part : hosting.reply(from, question);
+        } catch (IOException | RuntimeException e) {
+            return Note.refusal(String.valueOf(e.getMessage())).encode();
+        }
+    }
+
+    public Traffic traffic() {
+        return tunnels.traffic();
+    }
+
+    /** Machines that run here. */
+    public int size() {
+        return hosting.size();
+    }
+
+    public List<HostedVm> hosted() {
+        return hosting.hosted();
+    }
+
+    /** The hosted VM that a session pays for. */
+    public Hash machineOf(Hash session) {
+        return hosting.machineOf(session);
+    }
+
+    /** What keeps real machines in their place here, if any are rented out. */
+    public Optional<String> confinement() {
+        return hosting.confinement();
+    }
+
+    /** What could not be removed, in words. */
+    public List<String> troubles() {
+        return hosting.troubles();
+    }
+
+    @Override
+    public Optional<Signature> answer(Hash session, ByteString nonce) {
+        return hosting.answer(session, nonce);
+    }
+
+    @Override
+    public boolean isConnected(Hash session, PeerId provider) {
+        ConsumerService mine = tenant;
+        Boolean known = mine == null ? null : mine.isConnected(session);
+        return known == null ? setup.connected().test(provider) : known;
+    }
+
+    @Override
+    public boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
+        return hosting.hasRoom(session, consumer, untilMillis);
+    }
+
+    @Override
+    public OptionalLong hourlyMicros(Hash session, PeerId consumer) {
+        return hosting.hourlyMicros(session, consumer);
+    }
+
+    /** Nobody can look into a machine but its consumer. */
+    @Override
+    public boolean confirmsMisuse(Hash session, String classification, Hash evidence) {
+        return false;
+    }
+
+    /** To be called when the node is told to stop, while it can still speak. */
+    public void rest() {
+        hosting.rest();
+    }
+
+    @Override
+    public void close() throws IOException {
+        synchronized (this) {
+            isClosed = true;
+        }
+
+        clock.shutdownNow();
+        answering.shutdownNow();
+        try (tunnels;
+                hosting) {
+            if (jobs != null) {
+                jobs.close();
+            }
+            if (desk != null) {
+                desk.close();
+            }
+            if (tenant != null) {
+                tenant.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.omerta.node.rent.consumer;
+
+import io.omerta.node.rent.Credits;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.Wish;
+import io.omerta.node.rent.offer.Offer;
+import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.rent.shell.MachineLine;
+import io.omerta.node.swarm.Fleet;
+import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.wire.PeerId;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The rented machines of one job, which share a private network. */
+public final class JobFleet implements Fleet {
+
+    private final ConsumerService tenant;
+    private final Path socket;
+    private final Wish wish;
+
+    /** What the job has reckoned with: a provider that asks for more by the time of renting does not get it. */
+    private volatile Map<PeerId, Long> microsPerHour = Map.of();
+
+    /**
+     * @param socket of this node
+     * @param wish what each machine is to be like; its network is the job's alone
+     */
+    public JobFleet(ConsumerService tenant, Path socket, Wish wish) {
+        this.tenant = tenant;
+        this.socket = socket;
+        this.wish = wish;
+    }
+
+    private static long price(long microsPerHour, long seconds) {
+        return Credits.price(microsPerHour, Math.max(seconds, Offer.SECONDS_MIN));
+    }
+
+    @Override
+    public List<Place> places() {
+        List<Offer> offers = tenant.offers();
+        Wish bounded = Offer.bound(wish, offers);
+        List<Offer> suiting =
+                offers.stream().filter(offer -> offer.wouldSuit(bounded)).toList();
+        microsPerHour = suiting.stream().collect(Collectors.toMap(Offer::provider, offer -> offer.microsFor(wish)));
+        return suiting.stream()
+                .map(offer -> new Place(offer.provider(), offer.free(), price(offer.microsFor(wish), wish.seconds())))
+                .sorted(Comparator.comparingLong(Place::micros))
+                .toList();
+    }
+
+    @Override
+    public Machine rent(PeerId provider, Consumer<String> say) throws IOException {
+        try {
+            return new JobMachine(
+                    tenant.request(wish.from(provider).atMost(microsPerHour.getOrDefault(provider, 0L)), say::accept));
+        } catch (RentException e) {
+            if (e.lacksMoney()) {
+                throw new NoMoneyException(String.valueOf(e.getMessage()));
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public long nowMillis() {
+        return tenant.nowMillis();
+    }
+
+    private List<Rented> rented() {
+        return tenant.list().stream()
+                .filter(rented -> rented.network().equals(wish.network()))
+                .toList();
+    }
+
+    @Override
+    public List<Machine> present() {
+        for (Rented rented : rented()) {
+            if (tenant.standing(rented).stage().compareTo(Payment.Stage.RUNNING) < 0) {
+                tenant.release(rented); // nobody waits for it any more
+            }
+        }
+        return rented().stream()
+                .filter(rented -> tenant.standing(rented).stage() == Payment.Stage.RUNNING)
+                .<Machine>map(JobMachine::new)
+                .toList();
+    }
+
+    @Override
+    public long spentMicros() {
+        return tenant.ever(wish.network()).stream()
+                .mapToLong(rented -> {
+                    Payment.Standing standing = tenant.standing(rented);
+                    return standing.stage() == Payment.Stage.OVER
+                            ? standing.paidMicros()
+                            : tenant.rental(rented).costMicrosMax();
+                })
+                .sum();
+    }
+
+    @Override
+    public Cost cost() {
+        long micros = 0;
+        boolean isFinal = true;
+        for (Rented rented : tenant.ever(wish.network())) {
+            Payment.Standing standing = tenant.standing(rented);
+            if (standing.stage() == Payment.Stage.OVER) {
+                micros += standing.paidMicros();
+            } else if (tenant.rental(rented) instanceof PaidRental open) {
+                micros += open.signedMicros();
+                isFinal = false;
+            }
+        }
+        return new Cost(micros, isFinal);
+    }
+
+    private final class JobMachine implements Machine {
+        private final Rented rented;
+        private final MachineLine connection;
+
+        JobMachine(Rented rented) {
+            this.rented = rented;
+            this.connection = new MachineLine(socket, rented.session().toHex());
+        }
+
+        @Override
+        public String id() {
+            return rented.id();
+        }
+
+        @Override
+        public PeerId provider() {
+            return rented.provider();
+        }
+
+        @Override
+        public int run(String line, Reader reader) throws IOException {
+            // As input, which spares a long script a file and a second command.
+            return run("sh", new ByteArrayInputStream((line + "\n").getBytes(StandardCharsets.UTF_8)), reader);
+        }
+
+        @Override
+        public int run(String line, InputStream input, Reader reader) throws IOException {
+            try {
+                return connection.use(shell -> shell.run(line, input, OutputStream.nullOutputStream(), reader::read));
+            } catch (RentException over) {
+                throw new IOException(over.getMessage(), over);
+            }
+        }
+
+        @Override
+        public Optional<Term> term() {
+            Rental rental = tenant.rental(rented);
+            return rental.endMillis().stream()
+                    .mapToObj(end -> new Term(end, rental.current().microsPerHourMax()))
+                    .findAny();
+        }
+
+        @Override
+        public CompletableFuture<String> extend(long seconds) {
+            try {
+                return tenant.rental(rented).extend(seconds, 0);
+            } catch (RentException e) {
+                return CompletableFuture.completedFuture(String.valueOf(e.getMessage()));
+            }
+        }
+
+        @Override
+        public void interrupt() {
+            connection.hangUp();
+        }
+
+        @Override
+        public String trouble() {
+            Payment.Standing standing = tenant.standing(rented);
+            if (standing.stage().compareTo(Payment.Stage.RUNNING) > 0) {
+                return standing.problem().isEmpty() ? "its time is over" : standing.problem();
+            }
+            return "";
+        }
+
+        @Override
+        public boolean isSilent() {
+            return tenant.silentNanos(rented) > Tenancy.FRESH_NANOS;
+        }
+
+        @Override
+        public Leave leave() {
+            return tenant.leave(rented);
+        }
+
+        @Override
+        public void release() {
+            tenant.release(rented);
+            interrupt();
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.omerta.node.rent.consumer;
+
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.Offer;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Value;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Asks peers what they rent out. */
+final class OfferSurvey {
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private OfferSurvey() {}
+
+    /** The offers of all peers that can be reached; the cheapest first, then the nearest, but another's before this node's own. */
+    static List<Offer> of(ConsumerService.Ports ports) {
+        List<CompletableFuture<Optional<Offer>>> asked =
+                ports.neighbours().get().stream().map(peer -> ask(ports, peer)).toList();
+        return asked.stream()
+                .flatMap(answer -> answer.join().stream())
+                .filter(Offer::isPossible)
+                .sorted(Comparator.comparingLong(Offer::microsPerHour)
+                        .thenComparing(offer -> offer.provider().equals(ports.self()))
+                        .thenComparingDouble(Offer::roundTripMillis))
+                .toList();
+    }
+
+    /** Nothing if the peer does not rent out, or not to this node, or does not answer. */
+    private static CompletableFuture<Optional<Offer>> ask(ConsumerService.Ports ports, PeerId peer) {
+        long began = System.nanoTime();
+        return ports.asking()
+                .ask(
+                        peer,
+                        Note.about("offers")
+                                .with("leases", Value.Bool.TRUE)
+                                .with("architectures", Value.Bool.TRUE)
+                                .encode(),
+                        PATIENCE)
+                .thenApply(answer -> Optional.ofNullable(Note.read(answer))
+                        .filter(note -> note.about().equals("offer"))
+                        .filter(note -> note.truth("lease") == (note.number("micros_per_hour") == 0))
+                        .map(note -> ports.payment().canRenew() || note.truth("lease")
+                                ? note
+                                : note.with("renews", Value.Bool.FALSE))
+                        .map(note -> Offer.of(peer, note, (System.nanoTime() - began) / 1e6)))
+                .exceptionally(silent -> Optional.empty());
+    }
+}

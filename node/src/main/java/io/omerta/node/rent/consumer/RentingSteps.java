@@ -1,0 +1,380 @@
+package io.omerta.node.rent.consumer;
+
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.machine.Image;
+import io.omerta.node.rent.Credits;
+import io.omerta.node.rent.ProgressListener;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.Wish;
+import io.omerta.node.rent.offer.ImageNotes;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.Offer;
+import io.omerta.node.rent.payment.MeteredPayment;
+import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.session.SessionId;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** One request for a machine, from the offers to the greeting of its SSH server. */
+public final class RentingSteps {
+    private static final long LOCK_NANOS = 600_000_000_000L;
+    private static final long SSH_NANOS = 60_000_000_000L;
+    private static final long POLL_NANOS = 100_000_000;
+    private static final long TELL_NANOS = 5_000_000_000L;
+    private static final int SALT_BYTES = 32;
+    private static final int CONSOLE_LINES = 12;
+    private static final String LOCKED = "locked; the machine ";
+    private static final String FREE = "free of charge; the machine ";
+    private static final String BOOTS = " boots";
+
+    private final ConsumerService tenant;
+    private final ConsumerService.Ports ports;
+    private final Wish wish;
+    private final Optional<Image> stored;
+    private final ProgressListener say;
+
+    RentingSteps(
+            ConsumerService tenant,
+            ConsumerService.Ports ports,
+            Wish wish,
+            Optional<Image> stored,
+            ProgressListener say) {
+        this.tenant = tenant;
+        this.ports = ports;
+        this.wish = wish;
+        this.stored = stored;
+        this.say = say;
+    }
+
+    /** The id of the machine if a line says that money is locked for it: from then on it may cost something, whatever comes of it. */
+    public static Optional<String> locked(String line) {
+        return Stream.of(LOCKED, FREE)
+                .filter(start -> line.startsWith(start) && line.endsWith(BOOTS))
+                .map(start -> line.substring(start.length(), line.length() - BOOTS.length()))
+                .findAny();
+    }
+
+    Rented take() throws IOException {
+        List<Offer> offers = tenant.offers();
+        Wish bounded = Offer.bound(wish, offers);
+        List<Offer> suiting = offers.stream()
+                .filter(offer -> offer.suits(bounded))
+                .sorted(Comparator.comparingLong(offer -> offer.microsFor(wish)))
+                .toList();
+        if (suiting.isEmpty()) {
+            throw Offer.noneSuits(offers, wish);
+        }
+        int number = tenant.networks()
+                .reserve(wish.network())
+                .orElseThrow(() -> new RentException("the private network \"" + wish.network() + "\" is full"));
+        try {
+            return take(tenant.letdowns().last(suiting, System.nanoTime()), number);
+        } finally {
+            tenant.networks().release(wish.network(), number);
+        }
+    }
+
+    /** @throws RentException if no lock can be made now */
+    static void requireLockable(Payment payment) {
+        String obstacle = payment.obstacle();
+        if (!obstacle.isEmpty()) {
+            throw new RentException(obstacle);
+        }
+    }
+
+    /** What to add to a lock's problem: a lack of money may come from payments that are not confirmed. */
+    static String cause(String problem, Payment payment) {
+        String unconfirmed = problem.startsWith(MeteredPayment.NO_MONEY) ? payment.unconfirmed() : "";
+        return unconfirmed.isEmpty() ? "" : ". " + unconfirmed;
+    }
+
+    /** Checked before an image is sent, which can take long. */
+    private void requireFunds(Offer offer, String earlierRefusal) {
+        ports.payment()
+                .shortfall(lockMicros(offer.microsFor(wish), offer.firstSeconds(wish)))
+                .ifPresent(why -> {
+                    throw new RentException(
+                            (earlierRefusal.isEmpty() ? "" : earlierRefusal + "\n") + why + cause(why, ports.payment()),
+                            true);
+                });
+    }
+
+    private static long lockMicros(long microsPerHour, long seconds) {
+        return Credits.price(microsPerHour, Math.max(seconds, Offer.SECONDS_MIN));
+    }
+
+    private Rented take(List<Offer> suiting, int number) throws IOException {
+        String last = "";
+        for (Offer offer : suiting) {
+            if (offer.microsFor(wish) > 0) {
+                requireLockable(ports.payment());
+                requireFunds(offer, last);
+            }
+            Image image;
+            try {
+                image = stored.isPresent() ? stored.get() : tenant.imageChoice().smallFor(offer, say);
+            } catch (RentException e) {
+                last = name(offer) + ": " + e.getMessage();
+                continue;
+            }
+            ByteString salt = salt();
+            Hash session = SessionId.of(ports.self(), salt, new Sha256Hasher());
+            Rented rented = new Rented(
+                    session,
+                    offer.provider(),
+                    wish.image(),
+                    wish.size(),
+                    offer.microsFor(wish),
+                    wish.seconds(),
+                    wish.allow(),
+                    wish.network(),
+                    number,
+                    ports.nowMillis().getAsLong(),
+                    wish.start().userData());
+            boolean up = false;
+            try {
+                if (!last.isEmpty()) {
+                    say.line(last);
+                }
+                last = refusal(offer, image, session, number);
+                if (last.isEmpty()) {
+                    use(rented, image, salt, offer.firstSeconds(wish));
+                    up = true;
+                    return rented;
+                }
+            } catch (RentException e) {
+                // Money may be locked by now, so nobody else is tried unasked.
+                tenant.letdowns().add(offer.provider(), System.nanoTime());
+                throw suiting.size() == 1
+                        ? e
+                        : new RentException(
+                                e.getMessage() + "\nask again, and the other providers are tried before " + name(offer),
+                                e);
+            } finally {
+                if (!up) {
+                    cancel(rented);
+                }
+            }
+        }
+        throw new RentException("no VM is available; " + last);
+    }
+
+    /** Reserves a machine; gives why that came to nothing, or an empty text. */
+    private String refusal(Offer offer, Image image, Hash session, int number) throws IOException {
+        Optional<String> conflict = ports.payment().conflict(offer.provider());
+        if (conflict.isPresent() && offer.microsFor(wish) > 0) {
+            return name(offer) + ": " + conflict.get();
+        }
+        tenant.reserves(session, offer.provider());
+        try {
+            reserve(offer, image, session, number);
+            return "";
+        } catch (RentException e) {
+            if (stored.isPresent() && !tenant.images().isSound(image)) {
+                throw new RentException("the image \"" + wish.image() + "\" is damaged; make or add it again", e);
+            }
+            return name(offer) + ": " + e.getMessage();
+        } finally {
+            tenant.reserved(session);
+        }
+    }
+
+    private void cancel(Rented rented) {
+        try {
+            tenant.providers().ask(rented.provider(), Note.about("cancel").with("session", rented.session()));
+        } catch (RentException silent) {
+            // The reservation runs out by itself.
+        }
+    }
+
+    private String name(Offer offer) {
+        return offer.provider().equals(ports.self())
+                ? "this node"
+                : ShortPeerId.of(offer.provider()).hex();
+    }
+
+    public static ByteString salt() {
+        byte[] salt = new byte[SALT_BYTES];
+        new SecureRandom().nextBytes(salt);
+        return ByteString.of(salt);
+    }
+
+    private void reserve(Offer offer, Image image, Hash session, int number) throws IOException {
+        tenant.providers()
+                .ask(
+                        offer.provider(),
+                        ImageNotes.write(Note.about("reserve"), image)
+                                .with("session", session)
+                                .with("ssh", tenant.key().publicKey())
+                                .with("number", number)
+                                .with("cpus", wish.size().cpus())
+                                .with("memory", wish.size().memoryBytes())
+                                .with("scratch", wish.size().scratchBytes())
+                                .with("seconds", offer.firstSeconds(wish))
+                                .with("micros_per_hour", offer.microsFor(wish)));
+        say.line("reserved with " + name(offer) + " at " + Amount.text(offer.microsFor(wish)) + " credits an hour");
+        new ImageWatch(watching(offer.provider(), session), image.bytes(), say).await();
+    }
+
+    private ImageWatch.Port watching(PeerId provider, Hash session) {
+        return new ImageWatch.Port() {
+            @Override
+            public Optional<Note> state() {
+                return tenant.providers().answer(provider, Note.about("state").with("session", session));
+            }
+
+            @Override
+            public String silence() {
+                return tenant.providers().silence(provider);
+            }
+
+            @Override
+            public long nanos() {
+                return System.nanoTime();
+            }
+
+            @Override
+            public void sleep(long nanos) {
+                pause(nanos);
+            }
+        };
+    }
+
+    static void pause(long nanos) {
+        try {
+            TimeUnit.NANOSECONDS.sleep(nanos);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RentException("interrupted", e);
+        }
+    }
+
+    private void use(Rented rented, Image image, ByteString salt, long firstSeconds) throws IOException {
+        Tenancy tenancy = tenant.begin(rented, firstSeconds);
+        boolean up = false;
+        try {
+            if (rented.microsPerHour() == 0) {
+                say.line(FREE + rented.id() + BOOTS);
+            } else {
+                lock(rented, salt, firstSeconds);
+            }
+            await(rented, Payment.Stage.RUNNING);
+            if (tenant.rental(rented)
+                    .made()
+                    .filter(made -> made.contradicts(image.digest(rented.size())))
+                    .isPresent()) {
+                throw new RentException("the provider created a different VM than was ordered; it is released");
+            }
+            awaitSsh(tenancy, image);
+            up = true;
+        } finally {
+            if (!up) {
+                tenant.release(rented); // what was locked comes back
+            }
+        }
+    }
+
+    private void lock(Rented rented, ByteString salt, long firstSeconds) throws IOException {
+        long amount = lockMicros(rented.microsPerHour(), firstSeconds);
+        if (firstSeconds < rented.seconds()) {
+            say.line("a lock covers " + firstSeconds / 3_600
+                    + " h, and this node must be online to renew it; the whole time costs "
+                    + Amount.text(Credits.price(rented.microsPerHour(), rented.seconds())) + " credits");
+        }
+        say.line("locking " + Amount.text(amount) + " credits");
+        try {
+            ports.payment()
+                    .begin(new Payment.Purchase(
+                            rented.session(),
+                            salt,
+                            rented.provider(),
+                            amount,
+                            rented.microsPerHour(),
+                            wish.mayLeave()));
+        } catch (RentException nothingLocked) {
+            tenant.forget(rented);
+            throw nothingLocked;
+        }
+        await(rented, Payment.Stage.LOCKED);
+        say.line(LOCKED + rented.id() + BOOTS);
+    }
+
+    private void awaitSsh(Tenancy tenancy, Image image) throws IOException {
+        long until = System.nanoTime() + (image.isCloud() ? Tenancy.BOOT_NANOS : SSH_NANOS);
+        while (!tenancy.awaitSsh(TELL_NANOS)) {
+            await(tenancy.rented, Payment.Stage.RUNNING); // says so if it has ended meanwhile
+            if (System.nanoTime() - until > 0) {
+                throw new RentException("the VM runs, but its SSH server does not answer" + console(tenancy.rented));
+            }
+            say.line("the VM runs; still waiting for its SSH server");
+        }
+    }
+
+    private void await(Rented rented, Payment.Stage wanted) throws IOException {
+        long until = System.nanoTime() + LOCK_NANOS;
+        long askedAt = System.nanoTime();
+        while (true) {
+            Payment.Standing standing = tenant.standing(rented);
+            if (standing.stage() == Payment.Stage.OVER && wanted == Payment.Stage.LOCKED) {
+                tenant.forget(rented);
+            }
+            if (standing.stage().compareTo(Payment.Stage.RUNNING) > 0) {
+                String trouble = trouble(rented); // has the end of the console, which says more than the session does
+                throw new RentException(
+                        "the rental failed: "
+                                + (trouble.isEmpty()
+                                        ? standing.problem() + cause(standing.problem(), ports.payment())
+                                        : trouble),
+                        standing.lacksMoney());
+            }
+            if (standing.stage().compareTo(wanted) >= 0) {
+                return;
+            }
+            if (System.nanoTime() - until > 0) {
+                throw new RentException("the rental did not start within ten minutes");
+            }
+            if (System.nanoTime() - askedAt > TELL_NANOS) {
+                askedAt = System.nanoTime();
+                String trouble = trouble(rented);
+                if (!trouble.isEmpty()) {
+                    throw new RentException("the VM did not come up: " + trouble + "\nwhat was locked comes back");
+                }
+                say.line(
+                        wanted == Payment.Stage.LOCKED
+                                ? "still waiting for the lock; see \"omerta node wallet\""
+                                : "still waiting for the VM");
+            }
+            pause(POLL_NANOS);
+        }
+    }
+
+    private String trouble(Rented rented) {
+        try {
+            return tenant.providers()
+                    .ask(rented.provider(), Note.about("state").with("session", rented.session()))
+                    .text("trouble");
+        } catch (RentException silent) {
+            return "";
+        }
+    }
+
+    private String console(Rented rented) {
+        try {
+            List<String> lines = tenant.console(rented).lines().toList();
+            return "; its console ends with:\n"
+                    + String.join("\n", lines.subList(Math.max(0, lines.size() - CONSOLE_LINES), lines.size()));
+        } catch (RentException silent) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.omerta.node.rent.consumer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.machine.CloudDisk;
+import io.omerta.node.machine.Image;
+import io.omerta.node.machine.MachineSize;
+import io.omerta.node.platform.Architecture;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.Wish;
+import io.omerta.node.rent.offer.Offer;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Reads what a consumer wants of a machine; of a provider's id, the beginning is enough if it can be reached. */
+public final class WishReader {
+    private static final String WHOLE = "[0-9a-f]{64}";
+
+    /** The most time that is asked for, or added, at once. */
+    public static final long SECONDS_MAX = 366 * 86_400L;
+
+    private final ConsumerService tenant;
+
+    public WishReader(ConsumerService tenant) {
+        this.tenant = tenant;
+    }
+
+    /** @throws RentException with what is allowed, if it cannot be meant */
+    public Wish read(JsonNode request) {
+        List<PeerId> from = new ArrayList<>();
+        for (JsonNode each : request.path("from")) {
+            from.add(provider(each.asText()));
+        }
+        List<String> allow = new ArrayList<>();
+        request.path("allow").forEach(place -> allow.add(place.asText()));
+        long seconds = request.path("seconds").asLong();
+        if (seconds < 1) {
+            throw new RentException("a VM is rented for at least a second");
+        }
+        if (seconds > SECONDS_MAX) {
+            throw new RentException("a VM is rented for at most 366 days; \"omerta machine extend\" adds time later");
+        }
+        long diskBytes = request.path("scratch_bytes").asLong();
+        long cloudBytes = cloudBytes(request.path("image").asText());
+        try {
+            return new Wish(
+                    from,
+                    request.path("image").asText(),
+                    new MachineSize(
+                            request.path("cpus").asInt(),
+                            request.path("memory_bytes").asLong(),
+                            diskBytes == 0 ? cloudBytes : diskBytes),
+                    seconds,
+                    request.path("micros_per_hour_max").asLong(Long.MAX_VALUE),
+                    allow,
+                    request.path("network").asText(),
+                    false,
+                    new Wish.Start(cloudBytes > 0, request.path("user_data").asText(), architecture(request)));
+        } catch (IllegalArgumentException e) {
+            throw new RentException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** The one asked for, else the stored image's; empty if any will do. */
+    private String architecture(JsonNode request) {
+        String asked = request.path("architecture").asText();
+        try {
+            return asked.isEmpty()
+                    ? tenant.images()
+                            .find(request.path("image").asText())
+                            .map(image -> image.architecture().word())
+                            .orElse("")
+                    : Architecture.parse(asked).word();
+        } catch (IOException damaged) {
+            return ""; // reported when a VM is rented
+        }
+    }
+
+    /** The disk that an image needs if it is a cloud image; otherwise 0. */
+    private long cloudBytes(String name) {
+        try {
+            Optional<Image.Part> cloud = tenant.images().find(name).flatMap(image -> image.part(Image.Role.CLOUD));
+            return cloud.isPresent() ? CloudDisk.diskBytes(tenant.images().file(cloud.get())) : 0;
+        } catch (IOException damaged) {
+            return 0; // said when a machine is rented; a job that has its machines goes on
+        }
+    }
+
+    public PeerId provider(String nameOrId) {
+        String text = tenant.idOf(nameOrId).toLowerCase(Locale.ROOT);
+        if (text.matches(WHOLE)) {
+            return PeerId.of(HexFormat.of().parseHex(text));
+        }
+        List<PeerId> meant = tenant.offers().stream()
+                .map(Offer::provider)
+                .filter(peer -> peer.toHex().startsWith(text)
+                        || ShortPeerId.of(peer).hex().startsWith(text))
+                .toList();
+        if (text.isEmpty() || meant.size() != 1) {
+            throw new RentException(
+                    (meant.isEmpty() ? "nobody" : meant.size() + " providers") + " with an id that begins with \""
+                            + text + "\" can be reached and offers VMs; \"omerta machine offers\" shows who does");
+        }
+        return meant.get(0);
+    }
+}

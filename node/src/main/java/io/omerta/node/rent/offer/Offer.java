@@ -1,0 +1,227 @@
+package io.omerta.node.rent.offer;
+
+import io.omerta.node.machine.QemuMachines;
+import io.omerta.node.platform.Architecture;
+import io.omerta.node.rent.Credits;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.Wish;
+import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+
+/**
+ * What a provider says that it rents out now.
+ *
+ * @param free machines that are not taken
+ * @param networks whether its machines can have a place in a private network
+ * @param cloudImages whether its program knows them
+ * @param confined whether the machine's program is kept from everything else on the provider's computer
+ * @param renews whether a VM can go on beyond {@code hours}, in further sessions
+ * @param microsPerHour the price of the largest VM
+ * @param secondsLeft until the provider's hours end for the day
+ */
+public record Offer(
+        PeerId provider,
+        long free,
+        long cpus,
+        long memoryBytes,
+        long scratchBytes,
+        long hours,
+        long microsPerHour,
+        boolean networks,
+        boolean cloudImages,
+        boolean confined,
+        QemuMachines.Speed speed,
+        double roundTripMillis,
+        boolean renews,
+        HourlyPrice price,
+        Architecture architecture,
+        long secondsLeft) {
+    /** A lock must cover so much, or the VM would hardly be up. */
+    public static final long SECONDS_MIN = 600;
+
+    /** More than any VM may take to boot. */
+    public static final long BOOT_MILLIS = 600_000;
+
+    /** What all answers about a renewal are about, refusals too. An older program's refusal lacks it. */
+    public static final String RENEWAL = "renewal";
+
+    private static final long SESSION_HOURS_MAX = 24;
+
+    /** Without a limit of its own, a consumer pays so many times what the cheapest asks, or what is usual. */
+    private static final int DEARER_MAX = 10;
+
+    private static final long USUAL_MICROS_PER_HOUR = 2 * Credits.MICROS;
+
+    /** An offer without renewals. */
+    public Offer(
+            PeerId provider,
+            long free,
+            long cpus,
+            long memoryBytes,
+            long scratchBytes,
+            long hours,
+            long microsPerHour,
+            boolean networks,
+            boolean cloudImages,
+            boolean confined,
+            QemuMachines.Speed speed,
+            double roundTripMillis) {
+        this(
+                provider,
+                free,
+                cpus,
+                memoryBytes,
+                scratchBytes,
+                hours,
+                microsPerHour,
+                networks,
+                cloudImages,
+                confined,
+                speed,
+                roundTripMillis,
+                false,
+                HourlyPrice.flat(microsPerHour),
+                Architecture.AMD64,
+                Long.MAX_VALUE);
+    }
+
+    public static Offer of(PeerId provider, Note answer, double roundTripMillis) {
+        HourlyPrice bySize =
+                new HourlyPrice(answer.number("base_micros"), answer.number("cpu_micros"), answer.number("gib_micros"));
+        return new Offer(
+                provider,
+                answer.number("free"),
+                answer.number("cpus"),
+                answer.number("memory"),
+                answer.number("scratch"),
+                answer.number("hours"),
+                answer.number("micros_per_hour"),
+                answer.truth("networks"),
+                answer.truth("cloud"),
+                answer.truth("confined"),
+                new QemuMachines.Speed(
+                        answer.text("accelerator").matches("[a-z]{1,8}") ? answer.text("accelerator") : "",
+                        answer.number("boot_millis")),
+                roundTripMillis,
+                answer.truth("renews"),
+                bySize.isFlat() || answer.truth("lease") ? HourlyPrice.flat(answer.number("micros_per_hour")) : bySize,
+                ImageNotes.architecture(answer),
+                answer.number("seconds_left", Long.MAX_VALUE));
+    }
+
+    /** The longest session with a provider that offers so many hours. */
+    public static long sessionSeconds(long hours) {
+        return Math.min(hours, SESSION_HOURS_MAX) * 3_600;
+    }
+
+    /** What an hour of a VM costs. */
+    public long microsFor(Wish wish) {
+        return price.microsFor(wish.size());
+    }
+
+    /** How much of a wish the first lock covers. */
+    public long firstSeconds(Wish wish) {
+        return renews ? Math.min(wish.seconds(), sessionSeconds(hours)) : wish.seconds();
+    }
+
+    /** Whether it is free, or a lock could be made for it. */
+    public boolean isPossible() {
+        return microsPerHour >= 0 && microsPerHour <= MoneyTerms.RATE_MAX && price.isValid() && hours > 0;
+    }
+
+    /**
+     * A wish with a limit to its price, unless it has one or names its providers: any member can ask for all that a consumer has,
+     * and would be paid when the others are taken.
+     */
+    public static Wish bound(Wish wish, List<Offer> offers) {
+        if (wish.microsPerHourMax() != Long.MAX_VALUE || !wish.from().isEmpty()) {
+            return wish;
+        }
+        long cheapest = offers.stream()
+                .filter(offer -> offer.wouldSuit(wish))
+                .mapToLong(offer -> offer.microsFor(wish))
+                .min()
+                .orElse(0);
+        return wish.atMost(DEARER_MAX * Math.max(cheapest, USUAL_MICROS_PER_HOUR));
+    }
+
+    /** The most that an hour would cost for a wish; its limit if no offer suits. */
+    public static long dearest(Wish wish, List<Offer> offers) {
+        Wish bounded = bound(wish, offers);
+        return offers.stream()
+                .filter(offer -> offer.wouldSuit(bounded))
+                .mapToLong(offer -> offer.microsFor(wish))
+                .max()
+                .orElse(bounded.microsPerHourMax());
+    }
+
+    /** Whether a machine as somebody wants it can be had there, now. */
+    public boolean suits(Wish wish) {
+        return free > 0 && wouldSuit(wish);
+    }
+
+    /** Whether it can be had when one is free. */
+    public boolean wouldSuit(Wish wish) {
+        return lacks(wish).isEmpty();
+    }
+
+    /** What keeps a provider from serving a wish when it has a free machine, or an empty text. */
+    private String lacks(Wish wish) {
+        if (!wish.from().isEmpty() && !wish.from().contains(provider)) {
+            return "is another provider's";
+        }
+        String needed = wish.start().architecture();
+        if (!needed.isEmpty() && !needed.equals(architecture.word())) {
+            return "runs " + architecture.word() + " where " + needed + " is needed";
+        }
+        if (secondsLeft < wish.seconds()) {
+            return "closes in " + secondsLeft / 60 + " min, before the end of --time";
+        }
+        if (microsFor(wish) > wish.microsPerHourMax()) {
+            return "costs " + Amount.text(microsFor(wish)) + " credits an hour";
+        }
+        if (cpus < wish.size().cpus()) {
+            return "has " + cpus + " processors";
+        }
+        if (memoryBytes < wish.size().memoryBytes()) {
+            return "has " + (memoryBytes >> 20) + " MiB of memory";
+        }
+        if (wish.start().cloud() && !cloudImages) {
+            return "does not support cloud images";
+        }
+        if (scratchBytes < wish.size().scratchBytes()) {
+            return (scratchBytes == 0 ? "has no disk" : "has " + (scratchBytes >> 20) + " MiB of disk") + " where "
+                    + (wish.size().scratchBytes() >> 20) + " MiB are needed";
+        }
+        // A consumer that is away renews nothing, so it needs the longest sessions that there are.
+        boolean goesOn = renews && (!wish.mayLeave() || hours >= SESSION_HOURS_MAX);
+        if (!goesOn && hours <= (wish.seconds() - 1) / 3_600) {
+            return "lasts " + hours + " h at most" + (renews ? " while this node is away" : " and does not renew");
+        }
+        return networks || wish.network().isEmpty() ? "" : "does not support private networks";
+    }
+
+    /** Why nobody can serve a wish now, in one line. */
+    public static RentException noneSuits(List<Offer> offers, Wish wish) {
+        if (offers.isEmpty()) {
+            return new RentException("no reachable peer offers VMs; \"omerta node peers\" lists the peers");
+        }
+        if (offers.stream().anyMatch(offer -> offer.suits(wish))) {
+            return new RentException("all VMs of up to "
+                    + Amount.text(bound(wish, offers).microsPerHourMax())
+                    + " credits an hour are taken; try again later, or allow dearer ones with --price-max");
+        }
+        List<String> lacking = offers.stream()
+                .map(offer -> offer.lacks(wish))
+                .filter(lack -> !lack.isEmpty())
+                .distinct()
+                .toList();
+        return new RentException(
+                offers.stream().anyMatch(offer -> offer.wouldSuit(wish))
+                        ? "all matching VMs are taken; try again later"
+                        : "none of " + offers.size() + " offers matches: one " + String.join(", one ", lacking)
+                                + "; \"omerta machine offers\" shows all");
+    }
+}

@@ -1,0 +1,131 @@
+package io.omerta.node.rent.offer;
+
+import io.omerta.node.availability.Availability;
+import io.omerta.node.machine.MachineSize;
+import io.omerta.node.machine.Order;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a provider rents out, and to whom.
+ *
+ * @param count VMs at once
+ * @param size of the largest
+ * @param hours longest session
+ * @param parts of images that may run, by hash; none named means all
+ * @param renews whether a running VM may go on in another session
+ */
+public record OfferTerms(
+        int count,
+        MachineSize size,
+        int hours,
+        HourlyPrice price,
+        Audience audience,
+        List<Hash> parts,
+        boolean renews,
+        Availability availability) {
+    public OfferTerms {
+        parts = List.copyOf(parts);
+    }
+
+    /** One price for all sizes, at any time. No consumers means all members. */
+    public OfferTerms(
+            int count,
+            MachineSize size,
+            int hours,
+            long microsPerHour,
+            List<PeerId> consumers,
+            List<Hash> parts,
+            boolean renews,
+            List<String> freeFor) {
+        this(
+                count,
+                size,
+                hours,
+                HourlyPrice.flat(microsPerHour),
+                new Audience(
+                        Optional.of(consumers.stream().map(PeerId::toHex).toList())
+                                .filter(keys -> !keys.isEmpty()),
+                        freeFor,
+                        true),
+                parts,
+                renews,
+                Availability.ALWAYS);
+    }
+
+    /** The same without free leases. */
+    public OfferTerms(
+            int count,
+            MachineSize size,
+            int hours,
+            long microsPerHour,
+            List<PeerId> consumers,
+            List<Hash> parts,
+            boolean renews) {
+        this(count, size, hours, microsPerHour, consumers, parts, renews, List.of());
+    }
+
+    /** The same with renewals. */
+    public OfferTerms(
+            int count, MachineSize size, int hours, long microsPerHour, List<PeerId> consumers, List<Hash> parts) {
+        this(count, size, hours, microsPerHour, consumers, parts, true);
+    }
+
+    /** The price of the largest VM. */
+    public long microsPerHour() {
+        return price.microsFor(size);
+    }
+
+    /** The longest session that can start now. */
+    public long seconds() {
+        return Math.min(hours * 3_600L, availability.secondsLeft());
+    }
+
+    /** Why an order is too large, or its image not allowed; or an empty text. */
+    public String refusal(Order order, MachineSize largest) {
+        if (!order.size().fits(largest)) {
+            String disk = size.scratchBytes() == 0
+                    ? ", and no scratch disk"
+                    : ", and a scratch disk of " + (size.scratchBytes() >> 20) + " MiB";
+            return "its VMs have at most " + largest.cpus() + " processors and " + (size.memoryBytes() >> 20) + " MiB"
+                    + (order.size().scratchBytes() == 0 ? "" : disk);
+        }
+        return parts.isEmpty() || order.image().parts().stream().allMatch(part -> parts.contains(part.hash()))
+                ? ""
+                : "it does not run this image";
+    }
+
+    /** The same without any VM or renewal. */
+    public OfferTerms withdrawn() {
+        return new OfferTerms(0, size, hours, price, audience, parts, false, availability);
+    }
+
+    public OfferTerms during(Availability now) {
+        return new OfferTerms(count, size, hours, price, audience, parts, renews, now);
+    }
+
+    /** What the node offers itself: any image, free, and whatever the hour, battery or load. */
+    public OfferTerms forOwner() {
+        return audience.owner()
+                ? new OfferTerms(
+                        count, size, hours, HourlyPrice.flat(0), Audience.ALL, List.of(), renews, Availability.ALWAYS)
+                : withdrawn();
+    }
+
+    /** Why a consumer gets no offer, or an empty text. It does not tell what the owner is doing. */
+    public String excludes(PeerId consumer) {
+        return count == 0 || !availability.isOpen()
+                ? "its owner has paused it"
+                : serves(consumer) ? "" : "it does not serve you";
+    }
+
+    public boolean isFreeFor(PeerId consumer) {
+        return price.isFree() || audience.isFreeFor(consumer);
+    }
+
+    public boolean serves(PeerId consumer) {
+        return audience.includes(consumer);
+    }
+}

@@ -1,0 +1,320 @@
+package io.omerta.node.rent.payment;
+
+import io.omerta.node.peer.LivePeer;
+import io.omerta.node.peer.SessionBook;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.offer.Offer;
+import io.omerta.node.swarm.Fleet;
+import io.omerta.node.wallet.WalletText;
+import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.Price;
+import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.Wallet;
+import io.omerta.protocol.rental.Metering;
+import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.SessionPayment;
+import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Text;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Pays as the second version of the transactions does: money is set aside, and the consumer signs every ten seconds what it owes. */
+public final class MeteredPayment implements Payment, SessionBook.Listener {
+    private static final String CONSUMER = "Consumer";
+    private static final String LOCK = ShippedTransactions.MONEY_LOCK.id();
+    private static final String SESSION = ShippedTransactions.METERING.id();
+    private static final String CLOSING = ShippedTransactions.CLOSING.id();
+
+    private static final long HOUR_MILLIS = 3_600_000;
+
+    public static final String NO_MONEY = "the account cannot spend so much";
+
+    private static final String AWAITING_MACHINE = "AWAITING_MACHINE";
+    private static final String METERED = "METERED";
+    private static final Set<String> GOING_ON = Set.of(AWAITING_MACHINE, METERED);
+
+    private static final Map<String, String> REASONS = Map.of(
+            "TIME_IS_OVER", "the time was over",
+            "UNPAID", "the provider has got no receipts for longer than a VM may pause",
+            "MONEY_IS_OVER", "the locked amount is spent",
+            "UNSERVED", "the VM could not be reached, or its provider counts more time than it was seen",
+            "NO_MACHINE", "the provider did not create the VM in time",
+            "MACHINE_DIED", "the VM has ended by itself, or its provider's node has stopped",
+            "PROVIDER_LEAVES", "the provider has ended the session");
+
+    private static final String TOO_LATE =
+            "the provider does not trust this node yet, and would begin in two hours; rent from one that"
+                    + " does, or try again when it has less at risk with strangers";
+
+    /** Where a lock is still being made; the next one of the account has to wait for it. */
+    private static final Set<String> LOCKING = Set.of(
+            "AWAITING_TURN",
+            "CHECKING_FUNDS",
+            "REQUESTING",
+            "DRAFTING",
+            "PROPOSING",
+            "PROPOSED",
+            "COMPLETING",
+            "WHOLE");
+
+    private final LivePeer peer;
+    private final Predicate<PeerId> connected;
+    private final LockQueue locks = new LockQueue(this::neverBegan);
+    private final Set<Hash> refused = ConcurrentHashMap.newKeySet();
+
+    /** Renewals whose locks are being made. */
+    private final Set<Hash> renewals = ConcurrentHashMap.newKeySet();
+
+    /** @param connected whether a peer can be reached */
+    public MeteredPayment(LivePeer peer, Predicate<PeerId> connected) {
+        this.peer = peer;
+        this.connected = connected;
+        peer.book().listen(this);
+    }
+
+    @Override
+    public Optional<String> conflict(PeerId provider) {
+        return peer.book().knowsVersion1Alone(provider)
+                ? Optional.of("the provider's program knows only sessions of protocol v1; it has to be upgraded")
+                : peer.book().conflict(provider);
+    }
+
+    @Override
+    public void begin(Purchase purchase) {
+        Optional<String> conflict = conflict(purchase.provider());
+        if (conflict.isPresent()) {
+            throw new RentException(conflict.get());
+        }
+        long usedMillis = (long) (purchase.amountMicros() / (double) purchase.microsPerHour() * HOUR_MILLIS);
+        ValueList meters = ValueList.of(purchase.mayLeave() ? meters(purchase.provider()) : List.of());
+        locks.add(
+                purchase.session(),
+                () -> trigger(
+                        new SessionKey(LOCK, purchase.session(), CONSUMER),
+                        "lock",
+                        purchase.salt(),
+                        purchase.provider(),
+                        new Value.Int(purchase.amountMicros()),
+                        new Value.Int(purchase.microsPerHour()),
+                        new Value.Timestamp(peer.nowMillis() + usedMillis + Offer.BOOT_MILLIS),
+                        meters));
+    }
+
+    private void neverBegan(Hash session) {
+        refused.add(session);
+    }
+
+    /** Five whom this node believes, those first who are there, or nobody: so many sign what is owed while it is away. */
+    private List<PeerId> meters(PeerId provider) {
+        List<PeerId> believed = ofMoney(MoneyNode::meters).orElse(List.of()).stream()
+                .filter(meter -> !meter.equals(provider))
+                .sorted(Comparator.comparing(meter -> !connected.test(meter)))
+                .limit(MoneyLock.CABAL)
+                .toList();
+        return believed.size() == MoneyLock.CABAL ? believed : List.of();
+    }
+
+    @Override
+    public String obstacle() {
+        return peer.listening()
+                .map(state -> "this node cannot pay yet: " + state.meaning())
+                .or(() -> ofMoney(AbsentPeers::witnesses))
+                .orElse("");
+    }
+
+    @Override
+    public Optional<String> shortfall(long amountMicros) {
+        return ofMoney(money -> FundsForecast.shortfall(
+                        Wallet.of(money), amountMicros, peer.nowMillis() / 1_000, ZoneId.systemDefault()))
+                .flatMap(Function.identity())
+                .map(why -> NO_MONEY + ": " + why);
+    }
+
+    @Override
+    public String unconfirmed() {
+        return ofMoney(AbsentPeers::anchors).orElse("");
+    }
+
+    private <T> Optional<T> ofMoney(Function<MoneyNode, T> question) {
+        try {
+            return peer.look(known -> known.money().map(question)).get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RentException("interrupted", e);
+        } catch (ExecutionException e) {
+            throw new RentException("the node does not answer: " + e.getMessage(), e);
+        }
+    }
+
+    private void trigger(SessionKey session, String trigger, Value... arguments) {
+        command(new SessionCommand.Trigger(session, trigger, List.of(arguments)));
+    }
+
+    private void command(SessionCommand command) {
+        if (!peer.command(command)) {
+            throw new RentException("the node is too busy to take a command; try again in a moment");
+        }
+    }
+
+    /** A machine that begins in two hours is not waited for: nobody who asks for one expects that. A renewal is. */
+    @Override
+    public void moved(SessionKey session, Configuration machine) {
+        if (session.transaction().equals(LOCK)
+                && session.role().equals(CONSUMER)
+                && !machine.state().initial()
+                && !LOCKING.contains(machine.state().name())) {
+            locks.done(session.session());
+            if (machine.state().terminal()) {
+                renewals.remove(session.session());
+            }
+        }
+        if (session.transaction().equals(SESSION)
+                && session.role().equals(CONSUMER)
+                && machine.state().name().equals(AWAITING_MACHINE)
+                && beginsLater(machine)
+                && !renewals.contains(session.session())) {
+            peer.command(new SessionCommand.Trigger(session, "stop", List.of(new Value.EnumMember("NO_MACHINE"))));
+        }
+    }
+
+    private static boolean beginsLater(Configuration session) {
+        return new Metering(session).beginsLater();
+    }
+
+    @Override
+    public Standing standing(Hash session) {
+        Configuration metering = machine(SESSION, session);
+        Configuration closing = machine(CLOSING, session);
+        if (closing != null && !closing.state().initial()) {
+            boolean over = closing.state().terminal();
+            return new Standing(
+                    over ? Stage.OVER : Stage.SETTLING, reason(metering), over ? SessionPayment.micros(closing) : 0);
+        }
+        if (metering != null && !metering.state().initial()) {
+            return switch (metering.state().name()) {
+                case AWAITING_MACHINE -> new Standing(Stage.LOCKED, "", 0);
+                case METERED -> new Standing(Stage.RUNNING, "", 0);
+                default -> new Standing(Stage.SETTLING, reason(metering), 0);
+            };
+        }
+        Configuration lock = machine(LOCK, session);
+        if (lock != null && lock.state().terminal()) {
+            String why = lock.variable("reason") instanceof Text text ? text.text() : "";
+            return new Standing(
+                    Stage.OVER, why.isEmpty() ? "the lock failed" : explained(why), 0, why.equals(NO_MONEY));
+        }
+        return refused.contains(session)
+                ? new Standing(Stage.OVER, "the node is too busy to take a command; try again in a moment", 0)
+                : new Standing(Stage.LOCKING, "", 0);
+    }
+
+    private static String explained(String reason) {
+        return reason.equals(NO_MONEY)
+                ? reason + ". A rental locks the price of all its time, and what it does not use is free an hour"
+                        + " after its end: ask for less time, or see what is free, with \"omerta node wallet\""
+                : WalletText.failure(reason);
+    }
+
+    @Override
+    public Optional<Made> made(Hash session) {
+        Configuration metering = machine(SESSION, session);
+        return metering != null
+                        && metering.state().name().equals(METERED)
+                        && metering.variable("machine") instanceof PeerId key
+                        && metering.variable("tunnel_key") instanceof ByteString madeOf
+                ? Optional.of(new Made(key, madeOf))
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean canRenew() {
+        return true;
+    }
+
+    @Override
+    public boolean knows(Hash session) {
+        return machine(LOCK, session) != null || machine(SESSION, session) != null || machine(CLOSING, session) != null;
+    }
+
+    @Override
+    public Optional<Metering> metering(Hash session) {
+        return Optional.ofNullable(machine(SESSION, session))
+                .filter(machine -> !machine.state().initial())
+                .map(Metering::new);
+    }
+
+    @Override
+    public void renews(Hash next, Hash current) {
+        Stage stage = standing(next).stage();
+        if (stage == Stage.LOCKING) {
+            renewals.add(next);
+        } else if (stage.compareTo(Stage.RUNNING) <= 0) {
+            metering(current).ifPresent(before -> command(before.continuedBy(next)));
+        }
+    }
+
+    /** Why a session has ended, if not because its consumer wanted it. */
+    private static String reason(@Nullable Configuration metering) {
+        if (metering == null || !(metering.variable("reason") instanceof Value.EnumMember reason)) {
+            return "";
+        }
+        return reason.name().equals("NO_MACHINE") && beginsLater(metering)
+                ? TOO_LATE
+                : REASONS.getOrDefault(reason.name(), "");
+    }
+
+    private @Nullable Configuration machine(String transaction, Hash session) {
+        return peer.book()
+                .machine(new SessionKey(transaction, session, CONSUMER))
+                .orElse(null);
+    }
+
+    @Override
+    public void end(Hash session) {
+        Configuration metering = machine(SESSION, session);
+        if (metering != null && GOING_ON.contains(metering.state().name())) {
+            trigger(new SessionKey(SESSION, session, CONSUMER), "stop", new Value.EnumMember("DONE"));
+        }
+    }
+
+    @Override
+    public Fleet.Leave leave(Hash session, long limitMicros, long untilMillis) {
+        Configuration metering = machine(SESSION, session);
+        if (metering == null || !metering.state().name().equals(METERED)) {
+            return Fleet.Leave.ASKED;
+        }
+        if (!(metering.variable("lock") instanceof Struct lock)
+                || !(lock.get("meters") instanceof ValueList meters)
+                || meters.size() == 0) {
+            return Fleet.Leave.NO_METERS;
+        }
+        if (!(metering.variable("away") instanceof Struct)) {
+            trigger(
+                    new SessionKey(SESSION, session, CONSUMER),
+                    "leave",
+                    new Value.Int(limitMicros),
+                    new Value.Timestamp(untilMillis));
+            return Fleet.Leave.ASKED;
+        }
+        return metering.variable("taken") instanceof ValueList taken && taken.size() >= Price.METERS_SIGN
+                ? Fleet.Leave.GOES_ON
+                : Fleet.Leave.ASKED;
+    }
+}

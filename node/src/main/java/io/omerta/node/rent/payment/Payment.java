@@ -1,0 +1,127 @@
+package io.omerta.node.rent.payment;
+
+import io.omerta.node.swarm.Fleet;
+import io.omerta.protocol.rental.Metering;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.Optional;
+
+/**
+ * Port: how a consumer pays for a session. Everything else about renting is the same whatever stands behind it.
+ */
+public interface Payment {
+    /**
+     * What is bought.
+     *
+     * @param salt from which the session's id follows, see {@link io.omerta.protocol.session.SessionId}
+     * @param amountMicros most that is spent
+     * @param mayLeave whether the consumer may be away while it lasts, see {@link #leave}
+     */
+    record Purchase(
+            Hash session, ByteString salt, PeerId provider, long amountMicros, long microsPerHour, boolean mayLeave) {}
+
+    /** How far a session is, for its owner. */
+    enum Stage {
+        /** Money is being set aside. */
+        LOCKING,
+        /** It is, and the provider makes the machine. */
+        LOCKED,
+        /** The machine runs and is paid for. */
+        RUNNING,
+        /** It has ended; the bill is being agreed on. */
+        SETTLING,
+        /** All is over. */
+        OVER
+    }
+
+    /**
+     * How a session stands.
+     *
+     * @param problem why nothing came of it, or an empty text
+     * @param paidMicros what it has cost, if it is over
+     */
+    record Standing(Stage stage, String problem, long paidMicros, boolean lacksMoney) {
+        public Standing(Stage stage, String problem, long paidMicros) {
+            this(stage, problem, paidMicros, false);
+        }
+    }
+
+    /** Why no lock can be made now, whoever it is for; or an empty text. */
+    default String obstacle() {
+        return "";
+    }
+
+    /** Why no lock should be made for this provider, with the next step. */
+    default Optional<String> conflict(PeerId provider) {
+        return Optional.empty();
+    }
+
+    /** Why what this node has earned is not being confirmed, or an empty text. */
+    default String unconfirmed() {
+        return "";
+    }
+
+    /** Why an amount cannot be locked now, and when it can be; empty if the account seems to have it. */
+    default Optional<String> shortfall(long amountMicros) {
+        return Optional.empty();
+    }
+
+    /** Sets money aside; the session begins by itself when that is done. */
+    void begin(Purchase purchase);
+
+    /** How a session stands now. */
+    Standing standing(Hash session);
+
+    /**
+     * What a provider has signed of a machine.
+     *
+     * @param key with which it answers
+     * @param madeOf see {@link io.omerta.node.machine.Image#digest}; zeros from earlier programs
+     */
+    record Made(PeerId key, ByteString madeOf) {
+        public boolean contradicts(ByteString ordered) {
+            return !madeOf.equals(ordered) && !madeOf.equals(ByteString.of(new byte[Hash.BYTES]));
+        }
+    }
+
+    /** Nothing before the machine runs, nor where witnesses ask the machine themselves. */
+    default Optional<Made> made(Hash session) {
+        return Optional.empty();
+    }
+
+    /** Whether a rental can go on in another session; protocol v1 cannot do that. */
+    default boolean canRenew() {
+        return false;
+    }
+
+    /** Whether the journal has anything of a session. */
+    default boolean knows(Hash session) {
+        return true;
+    }
+
+    /** The metering of a session of protocol v2, once its lock is made. */
+    default Optional<Metering> metering(Hash session) {
+        return Optional.empty();
+    }
+
+    /**
+     * Says that a session renews another one. Before its lock is made, this lets it wait for a provider that starts late. Afterwards
+     * it also passes on how long the rental has run.
+     */
+    default void renews(Hash next, Hash current) {}
+
+    /** Ends a session. */
+    void end(Hash session);
+
+    /**
+     * Lets a session go on while its consumer is away, and others say what it owes meanwhile.
+     *
+     * @param limitMicros most that it may cost in all
+     * @param untilMillis until when, since 1970
+     * @return how far that has come; it may be called again to learn more. Where witnesses watch a machine, there is nothing to do
+     */
+    default Fleet.Leave leave(Hash session, long limitMicros, long untilMillis) {
+        return Fleet.Leave.GOES_ON;
+    }
+}

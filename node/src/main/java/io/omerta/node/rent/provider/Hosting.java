@@ -1,0 +1,215 @@
+package io.omerta.node.rent.provider;
+
+import io.omerta.node.compute.ProcessMachines;
+import io.omerta.node.compute.Rentals;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.QemuCheck;
+import io.omerta.node.machine.QemuMachines;
+import io.omerta.node.peer.SessionBook;
+import io.omerta.node.rent.offer.Asking;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.OfferTerms;
+import io.omerta.node.tunnel.Tunnels;
+import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Signature;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The provider's half of a node's renting: QEMU VMs, bare processes for tests, or nothing. */
+public final class Hosting implements AutoCloseable {
+    /** @param connected whether the VM of a session can be reached at its provider */
+    public record Ports(
+            Path folder,
+            Supplier<OfferTerms> offered,
+            ImageStore images,
+            Tunnels tunnels,
+            Asking asking,
+            BiPredicate<Hash, PeerId> connected,
+            Consumer<String> warn) {}
+
+    private final Supplier<OfferTerms> offered;
+    private final Path diskDraft;
+    private final ProcessMachines processes;
+    private final @Nullable SharedImage sharedImage;
+    private final @Nullable QemuMachines qemu;
+    private final @Nullable ProviderService landlord;
+    private final @Nullable Rentals rentals;
+    private volatile LongSupplier nowMillis = System::currentTimeMillis;
+    private volatile boolean takesOnlyLeases;
+
+    /** @param check null unless the node provides QEMU VMs */
+    public Hosting(Ports ports, boolean provides, @Nullable QemuCheck check, SessionBook book) throws IOException {
+        this.offered = ports.offered();
+        this.diskDraft = ports.folder().resolve("disk.draft");
+        Files.deleteIfExists(diskDraft);
+        if (check != null) {
+            ProviderService mine = new ProviderService(
+                    offered, check, ports.images(), ports.asking(), Capacity.ofThisComputer(ports.images()));
+            this.qemu = new QemuMachines(check, ports.tunnels(), ports.images(), mine::order);
+            this.sharedImage = new SharedImage(ports.images(), check.architecture(), ports.warn());
+            this.landlord = mine;
+        } else {
+            this.qemu = null;
+            this.sharedImage = null;
+            this.landlord = null;
+        }
+        this.processes = new ProcessMachines(
+                () -> offered.get().availability().isOpen() ? offered.get().count() : 0);
+        this.rentals = provides
+                ? new Rentals(qemu == null ? processes : qemu, ports.folder(), ports.connected(), ports.warn())
+                : null;
+        if (rentals != null) {
+            book.listen(rentals);
+        }
+        if (landlord != null && rentals != null && qemu != null) {
+            landlord.open(rentals, qemu::console, qemu::speed);
+        }
+    }
+
+    public @Nullable ProviderService landlord() {
+        return landlord;
+    }
+
+    public void belongTo(PeerId self, LongSupplier clockMillis) {
+        nowMillis = clockMillis;
+        if (landlord != null) {
+            landlord.belongTo(self);
+            landlord.goBy(clockMillis);
+        }
+    }
+
+    /** Refuses paid reservations until {@link #serve}. */
+    public void takeOnlyLeases() {
+        takesOnlyLeases = true;
+    }
+
+    public void serve(Consumer<SessionCommand> peer) {
+        if (rentals != null) {
+            rentals.serve(peer);
+        }
+        takesOnlyLeases = false;
+    }
+
+    /** To be called every second. */
+    public void look() {
+        if (landlord != null && rentals != null) {
+            landlord.paidOut().forEach(rentals::end);
+            landlord.endLeases();
+        }
+        if (qemu != null && offered.get().size().scratchBytes() > 0) {
+            qemu.stockDisk(diskDraft);
+        }
+    }
+
+    /** Answers a consumer. */
+    public byte[] reply(PeerId from, Note question) throws IOException {
+        if (sharedImage != null && landlord != null && landlord.serves(from)) {
+            byte[] ofImage =
+                    switch (question.about()) {
+                        case "image" -> sharedImage.describe().encode();
+                        case "part" -> sharedImage.piece(question);
+                        default -> null;
+                    };
+            if (ofImage != null) {
+                return ofImage;
+            }
+        }
+        if (takesOnlyLeases && question.number("micros_per_hour") > 0) {
+            return Note.refusal("it is starting").encode();
+        }
+        Note answer = landlord == null ? null : landlord.answer(from, question);
+        return (answer == null ? Note.refusal("it rents out no VMs") : answer).encode();
+    }
+
+    public String refusesLock(PeerId from, Hash session, long amountMicros, long microsPerHour) {
+        if (rentals == null) {
+            return "this node rents out no VMs";
+        }
+        if (microsPerHour == 0) {
+            return "it pays nothing";
+        }
+        return landlord == null
+                ? refusesProcess(from, session)
+                : landlord.refusesLock(from, session, amountMicros, microsPerHour);
+    }
+
+    /** Processes are not reserved, so there is no landlord who has looked at the offer. */
+    private String refusesProcess(PeerId consumer, Hash session) {
+        if (!offered.get().serves(consumer)) {
+            return "machines.consumers does not name it";
+        }
+        if (offered.get().microsPerHour() == 0) {
+            return "a price of 0 needs machines.kind qemu";
+        }
+        return processes.hasRoom(session) ? "" : "all VMs are taken";
+    }
+
+    public String refusesAmount(Hash session, long amountMicros) {
+        return landlord == null ? "" : landlord.refusesAmount(session, amountMicros);
+    }
+
+    public int size() {
+        return rentals == null ? 0 : rentals.size();
+    }
+
+    public List<HostedVm> hosted() {
+        return landlord == null ? List.of() : landlord.hosted();
+    }
+
+    public Hash machineOf(Hash session) {
+        return rentals == null ? session : rentals.machineOf(session);
+    }
+
+    public Optional<String> confinement() {
+        return Optional.ofNullable(qemu).map(QemuMachines::confinement);
+    }
+
+    public List<String> troubles() {
+        return rentals == null ? List.of() : rentals.troubles();
+    }
+
+    public Optional<Signature> answer(Hash session, ByteString nonce) {
+        return rentals == null ? Optional.empty() : rentals.answer(session, nonce);
+    }
+
+    public boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
+        return rentals != null
+                && (landlord == null
+                        ? refusesProcess(consumer, session).isEmpty()
+                        : landlord.awaits(session, consumer, untilMillis - nowMillis.getAsLong()));
+    }
+
+    public OptionalLong hourlyMicros(Hash session, PeerId consumer) {
+        OptionalLong promised = landlord == null ? OptionalLong.empty() : landlord.promisedPrice(session, consumer);
+        return OptionalLong.of(promised.orElse(offered.get().microsPerHour()));
+    }
+
+    public void rest() {
+        if (rentals != null) {
+            rentals.rest();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (rentals;
+                landlord;
+                sharedImage) {
+            if (qemu != null) {
+                qemu.close();
+            }
+        }
+    }
+}

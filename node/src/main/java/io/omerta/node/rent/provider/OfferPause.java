@@ -1,0 +1,28 @@
+package io.omerta.node.rent.provider;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Whether a provider has withdrawn its offer. It is a file in the node's folder, so it outlasts a restart and needs no running node. */
+public final class OfferPause {
+    private final Path file;
+
+    /** @param folder of the node */
+    public OfferPause(Path folder) {
+        this.file = folder.resolve("machines").resolve("paused");
+    }
+
+    public boolean isOn() {
+        return Files.exists(file);
+    }
+
+    public void set(boolean on) throws IOException {
+        if (on) {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            Files.write(file, new byte[0]);
+        } else {
+            Files.deleteIfExists(file);
+        }
+    }
+}

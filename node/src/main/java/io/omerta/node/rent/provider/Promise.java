@@ -1,0 +1,45 @@
+package io.omerta.node.rent.provider;
+
+import io.omerta.node.machine.Order;
+import io.omerta.node.rent.offer.OfferTerms;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** A VM that a provider has reserved for a consumer, and what has become of it. Guarded by its landlord. */
+final class Promise {
+    /** How long it holds without a VM. */
+    static final long LIFE_NANOS = 900_000_000_000L;
+
+    final Order order;
+    final long microsPerHour;
+    final long seconds;
+    volatile long until;
+    final long began = System.nanoTime();
+    volatile long fetchedBytes;
+    volatile String trouble = "";
+    volatile boolean ready;
+
+    @Nullable
+    Future<?> fetch;
+
+    long paidSeconds;
+    long runningSince;
+
+    /** There is a machine for it, or was; that it is remembered takes no place. */
+    boolean used;
+
+    /** A free lease has begun for it, which happens once. */
+    boolean leased;
+
+    /** Whether a machine may still come of it. */
+    boolean isOpen() {
+        return !used && trouble.isEmpty();
+    }
+
+    Promise(Order order, OfferTerms offered, boolean isFree) {
+        this.order = order;
+        this.microsPerHour = isFree ? 0 : offered.price().microsFor(order.size());
+        this.seconds = offered.seconds();
+        this.until = System.nanoTime() + LIFE_NANOS;
+    }
+}

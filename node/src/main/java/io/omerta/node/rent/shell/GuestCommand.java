@@ -1,0 +1,120 @@
+package io.omerta.node.rent.shell;
+
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.swarm.DetachedScript;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+
+/** One shell command on a VM that can be killed with every process that it has started. They are found by an environment variable. */
+public final class GuestCommand {
+    private static final int KILLED = 137;
+    private static final int NOTE_BYTES = 1_000;
+
+    /** How a command ended. */
+    public record Exit(int status, boolean timedOut) {}
+
+    private final RentedMachines machines;
+    private final String machine;
+    private final String mark;
+    private final DetachedScript detached;
+
+    /** @param name from {@link #newName} */
+    public GuestCommand(RentedMachines machines, String machine, String name) {
+        this.machines = machines;
+        this.machine = machine;
+        this.mark = "OMERTA_CALL=" + name;
+        this.detached = new DetachedScript(name);
+    }
+
+    /** Sixteen random hexadecimal digits. */
+    public static String newName() {
+        return HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+    }
+
+    /**
+     * Runs the command and waits for it. An interrupt kills it.
+     *
+     * @param seconds the time limit; 0 for none
+     */
+    public Exit run(String line, byte[] input, long seconds, OutputStream out, OutputStream err)
+            throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        Uninterrupted<Integer> call = new Uninterrupted<>(() -> machines.to(machine)
+                .use(shell ->
+                        shell.run(timed(line, seconds), new ByteArrayInputStream(input), new Foreground(out, err))));
+        try {
+            int status = call.await();
+            return new Exit(
+                    status,
+                    status == KILLED && seconds > 0 && System.nanoTime() - began >= TimeUnit.SECONDS.toNanos(seconds));
+        } catch (InterruptedException cancelled) {
+            do { // it may still be waiting for a connection
+                RentedMachines.Result unused = script(killing() + "; sleep 1", new byte[0]);
+            } while (!call.isDone());
+            throw cancelled;
+        }
+    }
+
+    /** Starts the command so that it survives this program. */
+    public void start(String line, byte[] input, long seconds) throws IOException, InterruptedException {
+        RentedMachines.Result started = script(detached.start(timed(line, seconds)), input);
+        if (started.exitCode() != 0) {
+            throw new RentException("the command did not start; /tmp of the VM may be full. " + started.err());
+        }
+    }
+
+    /** Waits for a started command. Returns its exit status, or nothing if it still runs. */
+    public OptionalInt await(long seconds) throws IOException, InterruptedException {
+        String state = script(detached.await(seconds), new byte[0]).out().strip();
+        if (state.equals("running")) {
+            return OptionalInt.empty();
+        }
+        if (!state.matches("[0-9]{1,3}")) {
+            throw new RentException(
+                    "the VM has no result of this command: the handle is wrong, or the VM ran out of memory. Any output is in "
+                            + outputFile());
+        }
+        return OptionalInt.of(Integer.parseInt(state));
+    }
+
+    /** Kills a started command, and returns its exit status. */
+    public int kill() throws IOException, InterruptedException {
+        OptionalInt status;
+        do {
+            RentedMachines.Result unused = script(killing(), new byte[0]);
+            status = await(1);
+        } while (status.isEmpty());
+        return status.getAsInt();
+    }
+
+    /** The file on the VM with the standard output of a started command. */
+    public String outputFile() {
+        return detached.output();
+    }
+
+    /** The file with its standard error. */
+    public String errorFile() {
+        return detached.errors();
+    }
+
+    private RentedMachines.Result script(String line, byte[] input) throws IOException, InterruptedException {
+        return new Uninterrupted<>(() -> machines.run(machine, line, input, NOTE_BYTES)).await();
+    }
+
+    /** BusyBox's timeout kills only the shell. The command has its own session because scripts clean up with {@code kill 0}. */
+    private String timed(String line, long seconds) {
+        return mark + " setsid " + (seconds > 0 ? "timeout -s KILL " + seconds : "") + " sh -c "
+                + RentedMachines.quoted(line) + "; code=$?; [ $code != " + KILLED + " ] || { " + killing()
+                + "; }; exit $code";
+    }
+
+    private String killing() {
+        return "kill -KILL $(grep -ls " + mark + " /proc/[0-9]*/environ | cut -d / -f 3) 2>/dev/null";
+    }
+}

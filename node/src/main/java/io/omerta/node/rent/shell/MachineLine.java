@@ -1,0 +1,75 @@
+package io.omerta.node.rent.shell;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections to one machine, which are made when they are needed and used again. Each carries one command at a time: OpenSSH refuses
+ * an eleventh, and the Dropbear of Debian 12 ends them all if one ends while another begins. For use by several threads.
+ */
+public final class MachineLine {
+    private static final int IDLE_MAX = 8;
+
+    /** Runs a command, and gives its exit code. */
+    @FunctionalInterface
+    public interface Use {
+        int on(MachineShell shell) throws IOException;
+    }
+
+    private final Path socket;
+    private final String id;
+    private final Set<MachineShell> all = ConcurrentHashMap.newKeySet();
+    private final Queue<MachineShell> idle = new ArrayBlockingQueue<>(IDLE_MAX);
+
+    /** @param socket of the node */
+    public MachineLine(Path socket, String id) {
+        this.socket = socket;
+        this.id = id;
+    }
+
+    public int use(Use use) throws IOException {
+        MachineShell free = free();
+        MachineShell shell = free == null ? logIn() : free;
+        try {
+            return use.on(shell);
+        } finally {
+            if (!shell.isOpen() || !idle.offer(shell)) {
+                drop(shell);
+            }
+        }
+    }
+
+    private @Nullable MachineShell free() {
+        MachineShell shell = idle.poll();
+        while (shell != null && !shell.isOpen()) {
+            drop(shell);
+            shell = idle.poll();
+        }
+        return shell;
+    }
+
+    /** In turn, for servers turn away many logins at once. A connection may have become free meanwhile. */
+    private synchronized MachineShell logIn() throws IOException {
+        MachineShell shell = free();
+        if (shell == null) {
+            shell = MachineShell.open(socket, id);
+            all.add(shell);
+        }
+        return shell;
+    }
+
+    private void drop(MachineShell shell) {
+        shell.close();
+        all.remove(shell);
+    }
+
+    /** Does not wait for a login, which takes long where the machine is silent. */
+    public void hangUp() {
+        all.forEach(this::drop);
+    }
+}

@@ -1,0 +1,99 @@
+package io.omerta.node.rent.consumer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.omerta.node.machine.MachineSize;
+import io.omerta.node.rent.LoneTenant;
+import io.omerta.node.rent.Wish;
+import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.tunnel.Tunnels;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JobFleetTest {
+    private static final PeerId PEER = PeerId.of(new byte[PeerId.BYTES]);
+    private static final Hash SESSION = Hash.of(new byte[Hash.BYTES]);
+    private static final MachineSize SIZE = new MachineSize(1, 256L << 20);
+
+    private static final Payment.Standing PAID = new Payment.Standing(Payment.Stage.OVER, "it has halted", 7);
+    private static final Payment.Standing UNKNOWN = new Payment.Standing(Payment.Stage.LOCKING, "", 0);
+
+    /** Every session stands alike. */
+    private record Alike(Payment.Standing all) implements Payment {
+        @Override
+        public void begin(Purchase purchase) {}
+
+        @Override
+        public Standing standing(Hash session) {
+            return all;
+        }
+
+        @Override
+        public void end(Hash session) {}
+    }
+
+    private static ConsumerService tenant(Path folder, Tunnels tunnels, Payment.Standing all) throws IOException {
+        return LoneTenant.in(folder, PEER, new Alike(all), tunnels);
+    }
+
+    @Test
+    void aBillOutlastsItsSessionInTheJournalAndATornOneIsNone(@TempDir Path folder) throws IOException {
+        Rented rented =
+                new Rented(SESSION, PEER, "small", SIZE, 1, 3_600, List.of(), "", 0, System.currentTimeMillis(), "");
+        rented.write(folder);
+        try (Tunnels tunnels = new Tunnels((to, message) -> {})) {
+            try (ConsumerService first = tenant(folder, tunnels, PAID)) {
+                first.look();
+            }
+            try (ConsumerService second = tenant(folder, tunnels, UNKNOWN)) {
+                assertEquals(PAID, second.standing(rented));
+            }
+            Files.writeString(folder.resolve(SESSION.toHex() + ".bill"), "{\"paid_micros\":1");
+            try (ConsumerService third = tenant(folder, tunnels, UNKNOWN)) {
+                assertEquals(UNKNOWN, third.standing(rented));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "60, true"})
+    void aLockThatIsNeverHeardOfAgainIsLost(long minutesAgo, boolean lost, @TempDir Path folder) throws IOException {
+        long since = System.currentTimeMillis() - minutesAgo * 60_000;
+        Rented rented = new Rented(SESSION, PEER, "small", SIZE, 1, 3_600, List.of(), "", 0, since, "");
+        rented.write(folder);
+        try (Tunnels tunnels = new Tunnels((to, message) -> {});
+                ConsumerService tenant = tenant(folder, tunnels, UNKNOWN)) {
+            tenant.look();
+
+            assertEquals(lost, tenant.isLost(rented));
+        }
+    }
+
+    @Test
+    void whatAMachineHasCostCountsForAsLongAsItsJobIsKept(@TempDir Path folder) throws IOException {
+        long twoDaysAgo = System.currentTimeMillis() - 2 * 86_400_000;
+        new Rented(SESSION, PEER, "small", SIZE, 1, 3_600, List.of("none"), "abc", 0, twoDaysAgo, "").write(folder);
+        try (Tunnels tunnels = new Tunnels((to, message) -> {});
+                ConsumerService tenant = tenant(folder, tunnels, PAID)) {
+            JobFleet fleet = new JobFleet(
+                    tenant, folder.resolve("socket"), new Wish(List.of(), "small", SIZE, 3_600, 1, List.of(), "abc"));
+            tenant.remember("abc"::equals);
+            tenant.look();
+            assertEquals(7, fleet.spentMicros());
+            assertEquals(List.of(), tenant.list(), "it is listed for a day");
+            tenant.remember(network -> false);
+            tenant.look();
+            assertFalse(Files.exists(Rented.file(folder, SESSION)));
+            assertFalse(Files.exists(folder.resolve(SESSION.toHex() + ".bill")));
+        }
+    }
+}

@@ -1,0 +1,364 @@
+package io.omerta.node.rent.provider;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.node.availability.Availability;
+import io.omerta.node.compute.ProcessMachines;
+import io.omerta.node.compute.Rentals;
+import io.omerta.node.machine.Image;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.MachineSize;
+import io.omerta.node.machine.Order;
+import io.omerta.node.machine.QemuCheck;
+import io.omerta.node.machine.QemuMachines;
+import io.omerta.node.platform.Architecture;
+import io.omerta.node.rent.offer.Audience;
+import io.omerta.node.rent.offer.HourlyPrice;
+import io.omerta.node.rent.offer.ImageNotes;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.Offer;
+import io.omerta.node.rent.offer.OfferTerms;
+import io.omerta.node.rent.offer.PartFetch;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProviderServiceTest {
+    private static final PeerId CONSUMER = peer(1);
+    private static final PeerId OTHER = peer(2);
+    private static final Hash SESSION = Hash.of(peer(3).toByteArray());
+    private static final long MEMORY = 256L << 20;
+
+    @TempDir
+    private Path folder;
+
+    private final AtomicReference<OfferTerms> terms =
+            new AtomicReference<>(new OfferTerms(1, new MachineSize(2, MEMORY), 2, 2_000_000, List.of(), List.of()));
+    private ImageStore theirs;
+    private ImageStore mine;
+    private Image image;
+    private Rentals rentals;
+    private long disk = 1L << 30;
+    private volatile boolean isSilent;
+    private ProviderService landlord;
+
+    private static PeerId peer(int number) {
+        byte[] key = new byte[PeerId.BYTES];
+        key[0] = (byte) number;
+        return PeerId.of(key);
+    }
+
+    @BeforeEach
+    void open() throws IOException {
+        theirs = new ImageStore(folder.resolve("theirs"));
+        mine = new ImageStore(folder.resolve("mine"));
+        byte[] kernel = new byte[3_000_000];
+        new Random(1).nextBytes(kernel);
+        Path file = Files.write(folder.resolve("kernel"), kernel);
+        image = new Image(List.of(
+                theirs.add(Image.Role.KERNEL, file), theirs.add(Image.Role.INITRAMFS, Files.write(file, new byte[9]))));
+        theirs.name("small", image);
+        rentals = new Rentals(new ProcessMachines(), folder.resolve("machines"), peer -> true, line -> {});
+        landlord = new ProviderService(
+                terms::get,
+                new QemuCheck("qemu", "7.2", true),
+                mine,
+                (peer, question, patience) -> {
+                    if (isSilent) {
+                        return new CompletableFuture<>();
+                    }
+                    try {
+                        Note asked = Note.read(question);
+                        assertNotNull(asked);
+                        return CompletableFuture.completedFuture(PartFetch.answer(theirs, asked));
+                    } catch (IOException e) {
+                        return CompletableFuture.failedFuture(e);
+                    }
+                },
+                new Capacity(2, 4 * MEMORY, () -> disk));
+        landlord.open(rentals, session -> "", () -> new QemuMachines.Speed("kvm", 1_500));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        landlord.close();
+        rentals.close();
+    }
+
+    private Note reserve(Hash session, long cpus, long seconds, long microsPerHour) throws IOException {
+        Note answer = landlord.answer(
+                CONSUMER,
+                Note.about("reserve")
+                        .with("session", session)
+                        .with("parts", ImageNotes.of(image))
+                        .with("ssh", "A".repeat(68))
+                        .with("cpus", cpus)
+                        .with("memory", MEMORY)
+                        .with("seconds", seconds)
+                        .with("micros_per_hour", microsPerHour));
+        assertNotNull(answer);
+        return answer;
+    }
+
+    private String state(PeerId asking) throws IOException {
+        Note answer = landlord.answer(asking, Note.about("state").with("session", SESSION));
+        assertNotNull(answer);
+        return answer.refusal() + answer.text("state");
+    }
+
+    @Test
+    void theImageComesPieceByPieceBeforeAnyMoney() throws Exception {
+        assertEquals("reserved", reserve(SESSION, 1, 3_600, 2_000_000).about());
+        while (!state(CONSUMER).equals("reserved")) {
+            assertEquals("fetching", state(CONSUMER));
+            Thread.sleep(5);
+        }
+        for (Image.Part part : image.parts()) {
+            assertArrayEquals(Files.readAllBytes(theirs.file(part)), Files.readAllBytes(mine.file(part)));
+        }
+        assertEquals("it knows no such session of yours", state(OTHER));
+        assertEquals("", landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, 3600, 2000000, 'its VMs have at most 2 processors and 256 MiB'",
+        "1, 7201, 2000000, its sessions last at most 2 h",
+        "1, 3600, 1999999, its price is 2 credits an hour",
+        "0, 3600, 2000000, a VM has at least 1 processor and 128 MiB"
+    })
+    void whatIsNotOfferedIsRefusedWithTheReason(long cpus, long seconds, long rate, String reason) throws IOException {
+        assertEquals(reason, reserve(SESSION, cpus, seconds, rate).refusal());
+    }
+
+    @Test
+    void thereAreNoMoreMachinesThanOffered() throws IOException {
+        assertEquals("", reserve(SESSION, 1, 3_600, 2_000_000).refusal());
+        assertEquals(
+                "all of its VMs are taken",
+                reserve(Hash.of(OTHER.toByteArray()), 1, 3_600, 2_000_000).refusal());
+        terms.set(new OfferTerms(1, new MachineSize(1, MEMORY), 1, 1, List.of(OTHER), List.of()));
+        assertEquals(
+                "it does not serve you",
+                reserve(Hash.of(OTHER.toByteArray()), 1, 3_600, 2_000_000).refusal());
+    }
+
+    @Test
+    void aLockIsOnlyForWhatWasPromised() throws IOException {
+        assertEquals("no VM is reserved for it", landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000));
+        reserve(SESSION, 1, 3_600, 2_000_000);
+        assertEquals("no VM is reserved for it", landlord.refusesLock(OTHER, SESSION, 2_000_000, 2_000_000));
+        assertTrue(landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 1_999_999).startsWith("the price is 2 credits"));
+        assertEquals("it pays for less than ten minutes", landlord.refusesLock(CONSUMER, SESSION, 300_000, 2_000_000));
+        assertEquals("nobody pays so much", landlord.refusesLock(CONSUMER, SESSION, Long.MAX_VALUE, Long.MAX_VALUE));
+    }
+
+    @Test
+    void whatIsPromisedCountsAgainstTheComputer() throws IOException {
+        Order order = new Order(CONSUMER, new MachineSize(1, MEMORY, 600L << 20), image, "A".repeat(68), Order.ALONE);
+        Capacity capacity = new Capacity(1, 4 * MEMORY, () -> disk);
+        assertEquals("", capacity.refusal(order, List.of(), mine));
+        assertEquals(
+                "it has 404 MiB of disk left, and this VM with its image needs 620",
+                capacity.refusal(order, List.of(order), mine));
+        assertEquals(
+                "it has 164 MiB of memory left for VMs, and this one needs 430",
+                capacity.refusal(order, List.of(order, order), mine));
+        assertEquals(1, capacity.limit(new MachineSize(8, MEMORY)).cpus());
+    }
+
+    private Offer offer() throws IOException {
+        Note answer = landlord.answer(CONSUMER, Note.about("offers"));
+        assertNotNull(answer);
+        return Offer.of(OTHER, answer, 0);
+    }
+
+    @Test
+    void anOfferNamesNoMoreThanTheComputerHas() throws IOException {
+        terms.set(new OfferTerms(9, new MachineSize(2, 64L << 30, 1L << 40), 2, 2_000_000, List.of(), List.of()));
+        assertEquals(850L << 20, offer().memoryBytes());
+        assertEquals(1_007L << 20, offer().scratchBytes());
+        assertTrue(new MachineSize(1, MEMORY, offer().scratchBytes()).spentDiskBytes() <= disk);
+        assertEquals(3, offer().free());
+
+        reserve(SESSION, 1, 3_600, 2_000_000);
+        disk = 70 << 20;
+        assertEquals(1, offer().free());
+        assertEquals(0, offer().scratchBytes());
+    }
+
+    @Test
+    void onlyItsConsumerGivesAReservationBack() throws Exception {
+        reserve(SESSION, 1, 3_600, 2_000_000);
+        while (state(CONSUMER).equals("fetching")) {
+            Thread.sleep(5);
+        }
+        assertFalse(landlord.awaits(SESSION, OTHER, 0));
+        landlord.answer(OTHER, Note.about("cancel").with("session", SESSION));
+        assertTrue(landlord.awaits(SESSION, CONSUMER, 0));
+        landlord.answer(CONSUMER, Note.about("cancel").with("session", SESSION));
+        assertFalse(landlord.awaits(SESSION, CONSUMER, 0));
+        assertTrue(landlord.order(SESSION).isEmpty());
+    }
+
+    @Test
+    void theProviderItselfRefusesACloudImageThatNamesAnotherFile() throws Exception {
+        byte[] header = ByteBuffer.allocate(512)
+                .putInt(0x514649fb)
+                .putInt(3)
+                .putLong(200)
+                .array();
+        image = new Image(List.of(theirs.add(Image.Role.CLOUD, Files.write(folder.resolve("cloud"), header))));
+        theirs.name("cloud", image);
+        reserve(SESSION, 1, 3_600, 2_000_000);
+        while (state(CONSUMER).equals("fetching")) {
+            Thread.sleep(5);
+        }
+        assertTrue(landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000)
+                .startsWith("the cloud image has content in another file"));
+    }
+
+    @Test
+    void oldPartsAreDroppedUnlessANameLeadsToThem() throws IOException {
+        Path old = theirs.file(theirs.add(Image.Role.ROOT, Files.write(folder.resolve("old"), new byte[1])));
+        Path recent = theirs.file(theirs.add(Image.Role.ROOT, Files.write(folder.resolve("recent"), new byte[2])));
+        Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+        Files.setLastModifiedTime(theirs.file(image.parts().get(0)), FileTime.fromMillis(0));
+        theirs.forgetUnused();
+        assertFalse(Files.exists(old));
+        assertTrue(Files.exists(recent) && theirs.isSound(image));
+    }
+
+    @Test
+    void aDamagedImageIsNoImage() throws Exception {
+        byte[] kernel = Files.readAllBytes(theirs.file(image.parts().get(0)));
+        Files.write(theirs.file(image.parts().get(0)), new byte[3_000_000]);
+        reserve(SESSION, 1, 3_600, 2_000_000);
+        while (state(CONSUMER).equals("fetching")) {
+            Thread.sleep(5);
+        }
+        assertEquals("failed", state(CONSUMER));
+        assertEquals(
+                "a part of the image is damaged: its hash does not match",
+                landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000));
+        Files.write(theirs.file(image.parts().get(0)), kernel);
+        assertEquals(
+                "", reserve(Hash.of(OTHER.toByteArray()), 1, 3_600, 2_000_000).refusal(), "its place is free again");
+    }
+
+    @Test
+    void imagesOfEarlierMachinesGiveWayToTheNextOneTheOldestFirst() throws IOException {
+        List<Image.Part> earlier = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            earlier.add(mine.add(Image.Role.CLOUD, Files.write(folder.resolve("part"), new byte[2_000_000 + i])));
+            Files.setLastModifiedTime(mine.file(earlier.get(i)), FileTime.fromMillis(1_000L * i));
+        }
+        mine.name("own", new Image(List.of(earlier.get(0))));
+        Capacity full = new Capacity(
+                1,
+                4 * MEMORY,
+                () -> 2_000_000
+                        * earlier.stream()
+                                .filter(part -> !Files.exists(mine.file(part)))
+                                .count());
+        Order order = new Order(CONSUMER, new MachineSize(1, MEMORY), image, "A".repeat(68), Order.ALONE);
+        Order tooLarge = new Order(CONSUMER, new MachineSize(1, MEMORY, 1L << 30), image, "A".repeat(68), Order.ALONE);
+
+        assertTrue(full.makeRoom(tooLarge, List.of(), mine).startsWith("it has 5 MiB of disk left"));
+        assertEquals(3, mine.unused(List.of()).size(), "nothing is dropped in vain");
+        assertEquals("", full.makeRoom(order, List.of(), mine));
+
+        assertEquals(
+                List.of(true, false, false, true),
+                earlier.stream().map(part -> Files.exists(mine.file(part))).toList());
+    }
+
+    @Test
+    @Timeout(30)
+    void reservationsThatWereGivenBackHoldUpNobodyAndAreNotKeptWithoutEnd() throws Exception {
+        isSilent = true;
+        for (int i = 0; i < 300; i++) {
+            Hash session = Hash.of(
+                    ByteBuffer.allocate(Hash.BYTES).putInt(3 << 24).putInt(i).array());
+            assertEquals("", reserve(session, 1, 3_600, 2_000_000).refusal());
+            landlord.answer(CONSUMER, Note.about("cancel").with("session", session));
+        }
+        assertEquals("it knows no such session of yours", state(CONSUMER), "of the first one");
+
+        isSilent = false;
+        reserve(SESSION, 1, 3_600, 2_000_000);
+
+        while (state(CONSUMER).equals("fetching")) {
+            Thread.sleep(5);
+        }
+        assertEquals("reserved", state(CONSUMER));
+    }
+
+    @Test
+    void theSizeSetsThePriceAndOlderProgramsReadThatOfTheLargestVm() throws IOException {
+        terms.set(new OfferTerms(
+                1,
+                new MachineSize(2, 2 * MEMORY),
+                2,
+                new HourlyPrice(100, 10, 5),
+                Audience.ALL,
+                List.of(),
+                true,
+                Availability.ALWAYS));
+        assertEquals(123, offer().microsPerHour());
+        assertEquals(
+                "its price is 0.000112 credits an hour",
+                reserve(SESSION, 1, 3_600, 111).refusal());
+        assertEquals("", reserve(SESSION, 1, 3_600, 123).refusal());
+        assertEquals(112, landlord.promisedPrice(SESSION, CONSUMER).orElseThrow());
+    }
+
+    @Test
+    void noSessionOutlastsTheProvidersHours() throws Exception {
+        terms.set(terms.get().during(new Availability("", 1_800)));
+        assertEquals(
+                "it closes in 30 min", reserve(SESSION, 1, 1_801, 2_000_000).refusal());
+        reserve(SESSION, 1, 1_800, 2_000_000);
+        while (state(CONSUMER).equals("fetching")) {
+            Thread.sleep(5);
+        }
+        assertTrue(landlord.awaits(SESSION, CONSUMER, 1_800_000));
+        assertFalse(landlord.awaits(SESSION, CONSUMER, 3_600_000));
+    }
+
+    @Test
+    void olderProgramsGetNeitherOfferNorVmOnArm64() throws IOException {
+        landlord.close();
+        landlord = new ProviderService(
+                terms::get,
+                new QemuCheck("qemu", "7.2", true, true, Architecture.ARM64),
+                mine,
+                (peer, question, patience) -> new CompletableFuture<>(),
+                new Capacity(2, 4 * MEMORY, () -> disk));
+        landlord.open(rentals, session -> "", () -> new QemuMachines.Speed("", 0));
+        assertFalse(offer().isPossible());
+        assertEquals(
+                "it runs arm64, and the image is for amd64",
+                reserve(SESSION, 1, 3_600, 2_000_000).refusal());
+    }
+}

@@ -1,0 +1,406 @@
+package io.omerta.protocol.peer;
+
+import io.omerta.protocol.chain.Anchor;
+import io.omerta.protocol.chain.Block;
+import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainSegment;
+import io.omerta.protocol.chain.Checkpoint;
+import io.omerta.protocol.chain.Parsed;
+import io.omerta.protocol.chain.SegmentVerdict;
+import io.omerta.protocol.chain.SegmentVerifier;
+import io.omerta.protocol.chain.SignedHeader;
+import io.omerta.protocol.host.Effects;
+import io.omerta.protocol.host.Input;
+import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What runs in place of a peer after a start: it signs nothing, and finds out from the neighbours whether they know more of this
+ * peer's own statements than it does itself. That is so when its disk was put back to an earlier state. If their blocks follow
+ * its own, it takes them; if not, there are two histories, and the peer must not run.
+ *
+ * <p>{@link #on} emits {@link #DONE} once, when the {@link #state} is final.
+ */
+public final class ChainRecovery implements Machine {
+    /** How far it has come. */
+    public enum State {
+        /** There is nobody to ask. */
+        ALONE("no neighbour is connected that could report the height of this node's chain", false),
+        ASKING("neighbours are being asked how far this node's chain goes", false),
+        /** They know the head of a longer chain, but not its blocks. */
+        BLOCKS_MISSING("a neighbour has seen later blocks of this node, but nobody who is connected has them", false),
+        /** The folder is a copy: had the original gone on, that would show by now or soon. */
+        LISTENING("this folder was copied or restored: the node listens whether the original still runs", false),
+        /** The same, after the usual time for it. */
+        AMONG_STRANGERS(
+                "this folder was copied or restored, and no neighbour knows its chain: the node waits for one who does,"
+                        + " by default for ten minutes",
+                false),
+        /** What is signed with a clock that is ahead cannot be taken back. */
+        CLOCK_IN_DOUBT("the neighbours have not confirmed this node's clock, which may be ahead", false),
+        /** The chain is as long as others know it. */
+        WHOLE("the chain is whole", true),
+        /** Others know another history. */
+        FORKED("others know another history of this node", true);
+
+        private final String meaning;
+        private final boolean isFinal;
+
+        State(String meaning, boolean isFinal) {
+            this.meaning = meaning;
+            this.isFinal = isFinal;
+        }
+
+        /** For people, a part of a sentence. */
+        public String meaning() {
+            return meaning;
+        }
+
+        public boolean isFinal() {
+            return isFinal;
+        }
+    }
+
+    /**
+     * What the recollection begins with.
+     *
+     * @param chain as far as this peer has it, or null if it has lost all of it
+     * @param isCopy whether what the peer has may be older than what it has said
+     * @param recalled what this peer answers to others who ask the same
+     */
+    public record Setup(
+            NodeIdentity identity,
+            @Nullable Chain chain,
+            boolean isCopy,
+            AddressBook addresses,
+            Function<PeerId, Recall.Answer> recalled,
+            Patience patience) {}
+
+    /**
+     * How long it waits, each from when the first neighbour was there.
+     *
+     * @param settlingMillis for further neighbours
+     * @param answersMillis for those who do not answer
+     * @param copyMillis as a copy, for a sign of the original; its peers notice two nodes of one identity within that time
+     * @param strangersMillis as a copy, for somebody who knows the chain at all
+     */
+    public record Patience(long settlingMillis, long answersMillis, long copyMillis, long strangersMillis) {
+        public static final Patience USUAL = new Patience(2_000, 15_000, 60_000, 600_000);
+    }
+
+    /** Emitted when the state is final. */
+    public static final String DONE = "recollected";
+
+    private static final long TICK_TIMER = -1;
+    private static final long TICK_NANOS = 500_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long AGAIN_MILLIS = 5_000;
+    private static final int STATEMENTS_MAX = 4_096;
+
+    /** What a neighbour was asked, and has told. */
+    private static final class Telling {
+        long from;
+        long stepBack = 1;
+        long askedMillis;
+        boolean isDone;
+        boolean knowsChain;
+    }
+
+    private final Setup setup;
+    private final BooleanSupplier isClockConfirmed;
+    private final SegmentVerifier segments;
+    private final TreeMap<PeerId, Telling> neighbours = new TreeMap<>();
+    private final List<Block> added = new ArrayList<>();
+    private final Set<ByteString> statements = new LinkedHashSet<>();
+
+    /** What this peer has signed and still holds. */
+    private final Set<ByteString> known;
+
+    private @Nullable Chain chain;
+    private @Nullable SignedHeader highest;
+    private @Nullable SignedHeader contradiction;
+    private boolean isCopy;
+    private long firstMillis = -1;
+    private State state = State.ALONE;
+
+    public ChainRecovery(Setup setup) {
+        this(setup, () -> true);
+    }
+
+    /** @param isClockConfirmed is asked when nothing else is left to wait for, until it says yes */
+    public ChainRecovery(Setup setup, BooleanSupplier isClockConfirmed) {
+        this.setup = setup;
+        this.isClockConfirmed = isClockConfirmed;
+        this.chain = setup.chain();
+        this.known = new LinkedHashSet<>(
+                setup.recalled().apply(setup.identity().peerId()).statements());
+        this.isCopy = setup.isCopy() || chain == null;
+        this.segments =
+                new SegmentVerifier(setup.identity().hasher(), setup.identity().verifier());
+    }
+
+    public State state() {
+        return state;
+    }
+
+    /** The chain as far as it is known by now, or null. */
+    public @Nullable Chain chain() {
+        return chain;
+    }
+
+    /** The blocks that others had and this peer had not, in order. */
+    public List<Block> added() {
+        return List.copyOf(added);
+    }
+
+    /** Whether this peer may have said more than it remembers, so that it must not go on with its sessions. */
+    public boolean isCopy() {
+        return isCopy;
+    }
+
+    /** The highest head of this peer that anybody has told of, or null. */
+    public @Nullable SignedHeader highest() {
+        return highest;
+    }
+
+    /** A head that the own chain does not have, though it is long enough; null unless the state is {@link State#FORKED}. */
+    public @Nullable SignedHeader contradiction() {
+        return contradiction;
+    }
+
+    /** What else neighbours say that this peer has signed, and it does not hold; nothing is verified. */
+    public List<byte[]> statements() {
+        return statements.stream().map(ByteString::toByteArray).toList();
+    }
+
+    @Override
+    public void on(long nowNanos, Input input, Effects effects) {
+        if (state.isFinal()) {
+            return;
+        }
+        long nowMillis = Math.floorDiv(nowNanos, NANOS_PER_MILLI);
+        if (input instanceof Input.MessageReceived message) {
+            setup.addresses()
+                    .peer(message.from())
+                    .ifPresent(from -> receive(from, message.payload(), nowMillis, effects));
+        } else if (input instanceof Input.Command command) {
+            obey(PeerCommand.of(command), nowMillis, effects);
+        } else {
+            neighbours.forEach((peer, telling) -> askAgain(peer, telling, nowMillis, effects));
+            effects.startTimer(TICK_TIMER, TICK_NANOS);
+        }
+        state = contradiction != null ? State.FORKED : judge(nowMillis);
+        if (state.isFinal()) {
+            effects.emit(DONE, new byte[0]);
+        }
+    }
+
+    private void obey(@Nullable PeerCommand command, long nowMillis, Effects effects) {
+        if (command instanceof PeerCommand.NeighbourJoined joined) {
+            firstMillis = firstMillis < 0 ? nowMillis : firstMillis;
+            Telling telling = new Telling();
+            neighbours.put(joined.peer(), telling);
+            ask(joined.peer(), telling, Math.max(0, height()), nowMillis, effects);
+        } else if (command instanceof PeerCommand.NeighbourLeft left) {
+            neighbours.remove(left.peer());
+        }
+    }
+
+    private long height() {
+        return chain == null ? -1 : chain.height();
+    }
+
+    private void ask(PeerId peer, Telling telling, long fromHeight, long nowMillis, Effects effects) {
+        telling.from = fromHeight;
+        telling.askedMillis = nowMillis;
+        telling.isDone = false;
+        send(peer, Recall.question(), effects);
+        ChainRequest request = new ChainRequest(setup.identity().peerId(), fromHeight);
+        send(peer, Frame.Kind.CHAIN_REQUEST.frame(ChainRequest.CODEC.encode(request)), effects);
+    }
+
+    /** Messages may be lost, and a neighbour may learn meanwhile what it did not know. */
+    private void askAgain(PeerId peer, Telling telling, long nowMillis, Effects effects) {
+        boolean isWorthIt = !telling.isDone || state == State.BLOCKS_MISSING || chain == null;
+        if (isWorthIt && nowMillis - telling.askedMillis >= AGAIN_MILLIS) {
+            ask(peer, telling, telling.isDone ? height() + 1 : telling.from, nowMillis, effects);
+        }
+    }
+
+    private void send(PeerId peer, byte[] frame, Effects effects) {
+        OptionalInt address = setup.addresses().address(peer);
+        if (address.isPresent()) {
+            effects.send(address.getAsInt(), frame);
+        }
+    }
+
+    private void receive(PeerId from, byte[] message, long nowMillis, Effects effects) {
+        if (Recall.isQuestion(message)) {
+            send(from, setup.recalled().apply(from).toFrame(), effects);
+            return;
+        }
+        Recall.Answer answer = Recall.parse(message);
+        if (answer != null) {
+            take(answer);
+            return;
+        }
+        Frame frame = Frame.parse(message);
+        if (frame != null && frame.kind() == Frame.Kind.CHAIN_REQUEST) {
+            give(from, frame.payload(), effects);
+        } else if (frame != null
+                && frame.kind() == Frame.Kind.CHAIN_PAGE
+                && ChainPage.CODEC.parse(frame.payload()) instanceof Parsed.Read<ChainPage> read) {
+            Telling telling = neighbours.get(from);
+            ChainPage page = read.record();
+            if (telling != null
+                    && !telling.isDone
+                    && page.owner().equals(setup.identity().peerId())
+                    && page.fromHeight() == telling.from) {
+                take(from, page.blocks(), telling, nowMillis, effects);
+            }
+        }
+    }
+
+    /** Others may be in the same state, and must not wait for this one. */
+    private void give(PeerId from, byte[] payload, Effects effects) {
+        if (ChainRequest.CODEC.parse(payload) instanceof Parsed.Read<ChainRequest> read) {
+            ChainRequest request = read.record();
+            boolean has = chain != null
+                    && request.owner().equals(chain.owner())
+                    && request.fromHeight() >= chain.firstHeight()
+                    && request.fromHeight() <= chain.height();
+            ChainPage page = new ChainPage(
+                    request.owner(),
+                    request.fromHeight(),
+                    has && chain != null ? chain.page(request.fromHeight(), chain.height()) : null);
+            send(from, Frame.Kind.CHAIN_PAGE.frame(ChainPage.CODEC.encode(page)), effects);
+        }
+    }
+
+    private void take(Recall.Answer answer) {
+        NodeIdentity self = setup.identity();
+        SignedHeader head = answer.head();
+        if (head != null
+                && head.header().owner().equals(self.peerId())
+                && head.isSignedByOwner(self.hasher(), self.verifier())) {
+            compare(head);
+            if (highest == null || head.header().height() > highest.header().height()) {
+                highest = head;
+            }
+        }
+        answer.statements().stream()
+                .filter(statement -> !known.contains(statement) && statements.size() < STATEMENTS_MAX)
+                .forEach(statements::add);
+    }
+
+    /** Finds a head that is not in the own chain. */
+    private void compare(SignedHeader head) {
+        Checkpoint told = head.checkpoint(setup.identity().hasher());
+        if (chain != null && told.height() <= chain.height() && told.height() >= chain.firstHeight()) {
+            contradiction = chain.contains(told) ? contradiction : head;
+        }
+    }
+
+    private void take(PeerId from, @Nullable ChainSegment page, Telling telling, long nowMillis, Effects effects) {
+        if (page == null) {
+            if (telling.from == 0 || telling.from > height() || telling.knowsChain) {
+                telling.isDone = true; // it knows nothing, or nothing more
+            } else {
+                // It has seen less than this peer has: perhaps of the same history, perhaps not.
+                long back = telling.stepBack;
+                telling.stepBack *= 2;
+                ask(from, telling, Math.max(0, telling.from - back), nowMillis, effects);
+            }
+            return;
+        }
+        telling.knowsChain = true;
+        List<Block> blocks = page.blocks();
+        if (takeWhatFollows(blocks)) {
+            ask(from, telling, blocks.get(blocks.size() - 1).height() + 1, nowMillis, effects);
+        } else {
+            telling.isDone = true; // who says what is false is not asked again
+        }
+    }
+
+    /** Compares blocks with the own chain and adds those that follow it; false if they are not what this peer has signed. */
+    private boolean takeWhatFollows(List<Block> blocks) {
+        NodeIdentity self = setup.identity();
+        int known = 0;
+        for (Block block : blocks) {
+            Hash own = chain == null ? null : chain.hashAt(block.height());
+            if (own == null) {
+                break;
+            }
+            SignedHeader header = block.signedHeader(self.hasher());
+            if (!header.checkpoint(self.hasher()).hash().equals(own)) {
+                if (!header.isSignedByOwner(self.hasher(), self.verifier())) {
+                    return false;
+                }
+                contradiction = header;
+                return true;
+            }
+            known++;
+        }
+        return known == blocks.size() || extend(blocks.subList(known, blocks.size()));
+    }
+
+    private boolean extend(List<Block> blocks) {
+        NodeIdentity self = setup.identity();
+        Chain shorter = chain;
+        Anchor anchor = shorter == null
+                ? new Anchor.Genesis(self.peerId())
+                : new Anchor.After(shorter.checkpoint(), shorter.head().timeMillis());
+        if (segments.verify(new ChainSegment(blocks), anchor) instanceof SegmentVerdict.Valid valid) {
+            chain = shorter == null ? Chain.of(valid.segment()) : shorter.extended(valid.segment());
+            added.addAll(blocks);
+            isCopy = true;
+            if (highest != null) {
+                compare(highest);
+            }
+            return true;
+        }
+        SignedHeader first = blocks.get(0).signedHeader(self.hasher());
+        boolean isOwn =
+                first.header().owner().equals(self.peerId()) && first.isSignedByOwner(self.hasher(), self.verifier());
+        if (isOwn && shorter != null && first.header().height() == shorter.height() + 1) {
+            contradiction = first; // it follows another block than the last one here
+        }
+        return isOwn;
+    }
+
+    private State judge(long nowMillis) {
+        if (neighbours.isEmpty()) {
+            return State.ALONE;
+        }
+        Patience patience = setup.patience();
+        long waited = nowMillis - firstMillis;
+        boolean isAnswered = neighbours.values().stream().allMatch(telling -> telling.isDone);
+        boolean isKnown = neighbours.values().stream().anyMatch(telling -> telling.knowsChain);
+        if (highest != null && highest.header().height() > height()) {
+            isCopy = true;
+            return isAnswered ? State.BLOCKS_MISSING : State.ASKING;
+        }
+        if (chain == null || waited < patience.settlingMillis() || (!isAnswered && waited < patience.answersMillis())) {
+            return State.ASKING;
+        }
+        if (isCopy && waited < patience.copyMillis()) {
+            return State.LISTENING;
+        }
+        if (isCopy && !isKnown && waited < patience.strangersMillis()) {
+            return State.AMONG_STRANGERS;
+        }
+        return isClockConfirmed.getAsBoolean() ? State.WHOLE : State.CLOCK_IN_DOUBT;
+    }
+}

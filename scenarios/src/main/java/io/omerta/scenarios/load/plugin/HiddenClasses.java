@@ -1,0 +1,74 @@
+package io.omerta.scenarios.load.plugin;
+
+import io.omerta.scenarios.load.yaml.TextFile;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import javax.lang.model.SourceVersion;
+
+/**
+ * Finds classes of plug-ins that would never run, since Java takes the first of a name: the program's, or that of an earlier plug-in.
+ * Of a jar only the classes that it registers are looked at, as jars may well bring the same libraries.
+ */
+public final class HiddenClasses {
+    private final Map<String, Owned> seen = new TreeMap<>();
+
+    private record Owned(Path plugin, String sha256) {}
+
+    /**
+     * @param classes its jar, or a folder with its classes
+     * @throws InvalidInputException if one of them is hidden
+     */
+    public void refuse(Path plugin, Path classes, boolean isSources) throws IOException {
+        if (Files.isDirectory(classes)) {
+            refuseIn(plugin, classes, isSources);
+            return;
+        }
+        try (FileSystem jar = FileSystems.newFileSystem(classes)) {
+            refuseIn(plugin, jar.getPath("/"), false);
+        }
+    }
+
+    private void refuseIn(Path plugin, Path root, boolean isSources) throws IOException {
+        for (String name : isSources ? PluginSources.classNames(root) : registered(root)) {
+            String file = name.replace('.', '/') + ".class";
+            if (!Files.isRegularFile(root.resolve(file))) {
+                continue;
+            }
+            // A jar may hold the program's own classes, and a project that tests its model has that on the class path.
+            if (isSources && name.startsWith("io.omerta.") && HiddenClasses.class.getResource("/" + file) != null) {
+                throw new InvalidInputException("the class " + name + " of " + plugin
+                        + " would not run, as the program has one of that name; give it a package of your own");
+            }
+            Owned own = new Owned(plugin, TextFile.sha256(Files.readAllBytes(root.resolve(file))));
+            Owned first = seen.computeIfAbsent(name, any -> own);
+            if (!first.sha256().equals(own.sha256())) {
+                throw new InvalidInputException("the class " + name + " of " + plugin + " would not run, as "
+                        + first.plugin() + " has another of that name; rename it, or remove one of the two");
+            }
+        }
+    }
+
+    private static List<String> registered(Path root) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (Class<?> point : PluginSources.POINTS) {
+            Path list = root.resolve("META-INF/services/" + point.getName());
+            if (Files.isRegularFile(list)) {
+                new String(Files.readAllBytes(list), StandardCharsets.UTF_8)
+                        .lines()
+                        .map(line -> line.replaceFirst("#.*", "").strip())
+                        .filter(SourceVersion::isName) // the service loader reports the others
+                        .forEach(names::add);
+            }
+        }
+        return names;
+    }
+}

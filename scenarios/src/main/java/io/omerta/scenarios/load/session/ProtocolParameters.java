@@ -1,0 +1,157 @@
+package io.omerta.scenarios.load.session;
+
+import io.omerta.protocol.explore.setup.ParameterText;
+import io.omerta.protocol.language.model.ParameterModel;
+import io.omerta.protocol.language.model.ProtocolModel;
+import io.omerta.protocol.language.model.Type;
+import io.omerta.protocol.language.tree.TransactionId;
+import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.transaction.ChangedTransactions;
+import io.omerta.sim.network.workload.SessionProtocol;
+import io.omerta.sim.schema.EitherSchema;
+import io.omerta.sim.schema.EitherSchema.Form;
+import io.omerta.sim.schema.EitherSchema.Shape;
+import io.omerta.sim.schema.MapSchema;
+import io.omerta.sim.schema.Names;
+import io.omerta.sim.schema.NumberSchema;
+import io.omerta.sim.schema.QuantitySchema;
+import io.omerta.sim.schema.Range;
+import io.omerta.sim.schema.Reading;
+import io.omerta.sim.schema.SchemaNode;
+import io.omerta.sim.schema.text.Span;
+import io.omerta.sim.schema.text.YamlNode;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Declares other values for parameters of the shipped transactions. */
+public final class ProtocolParameters {
+    /**
+     * A value as written.
+     *
+     * @param text a number; of milliseconds if it is a duration
+     */
+    record Given(String text, boolean isDuration) {}
+
+    private static final SchemaNode<Given> VALUE = new EitherSchema<>(List.of(
+            new Form<>(Shape.NUMBER, new NumberSchema(Range.atLeast(0)).map(ProtocolParameters::number)),
+            new Form<>(Shape.TEXT, QuantitySchema.durationAtLeast(0).refine(ProtocolParameters::duration))));
+
+    static final SchemaNode<Map<String, Given>> SCHEMA =
+            new MapSchema<>(Names.Kind.PARAMETER, "WITNESS_COUNT", VALUE).refine(ProtocolParameters::check);
+
+    private ProtocolParameters() {}
+
+    private static List<ProtocolModel> models() {
+        return ProtocolChanges.TRANSACTIONS.stream().map(ShippedModels::of).toList();
+    }
+
+    /** Without reading those of later versions. */
+    private static List<ProtocolModel> models(int version) {
+        return ProtocolChanges.TRANSACTIONS.stream()
+                .filter(transaction -> TransactionId.version(transaction.id()) <= version)
+                .map(ShippedModels::of)
+                .toList();
+    }
+
+    private static @Nullable Given duration(long nanos, YamlNode node, Reading reading) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+        if (TimeUnit.MILLISECONDS.toNanos(millis) != nanos) {
+            reading.problem(node.span(), reading.label() + " must be a whole number of ms", "");
+            return null;
+        }
+        return new Given(Long.toString(millis), true);
+    }
+
+    private static Given number(double number) {
+        return new Given(BigDecimal.valueOf(number).stripTrailingZeros().toPlainString(), false);
+    }
+
+    private static @Nullable Map<String, Given> check(Map<String, Given> given, YamlNode node, Reading reading) {
+        Map<String, ParameterModel> known = new LinkedHashMap<>();
+        for (ProtocolModel model : models()) {
+            model.parameters().forEach(parameter -> known.putIfAbsent(parameter.name(), parameter));
+        }
+        known.keySet().forEach(name -> reading.names().define(Names.Kind.PARAMETER, name, node.span()));
+        reading.names().complete(Names.Kind.PARAMETER);
+        boolean fine = true;
+        for (Map.Entry<String, Given> entry : given.entrySet()) {
+            ParameterModel parameter = known.get(entry.getKey());
+            String problem = parameter == null ? "" : problem(parameter, entry.getValue());
+            if (!problem.isEmpty()) {
+                reading.problem(span(node, entry.getKey()), problem, "");
+                fine = false;
+            }
+        }
+        return fine ? given : null;
+    }
+
+    private static Span span(YamlNode node, String key) {
+        YamlNode.Entry entry = node instanceof YamlNode.Mapping mapping ? mapping.find(key) : null;
+        return entry == null ? node.span() : entry.value().span();
+    }
+
+    private static String problem(ParameterModel parameter, Given given) {
+        boolean isDuration = parameter.type() == Type.Scalar.DURATION;
+        if (isDuration != given.isDuration()) {
+            return parameter.name() + " is "
+                    + (isDuration ? "a duration, such as \"30 s\"" : "a number, in " + parameter.unit());
+        }
+        for (ProtocolModel model : models()) {
+            if (model.parameters().contains(parameter)) {
+                try {
+                    ParameterText.read(model, Map.of(parameter.name(), given.text()));
+                } catch (IllegalArgumentException unreadable) {
+                    return String.valueOf(unreadable.getMessage());
+                }
+            }
+        }
+        return "";
+    }
+
+    /**
+     * The transactions with those values.
+     *
+     * @param version of the protocol, whose parameters are meant; who takes part in the second knows the first as well
+     * @param changed the transactions, if the scenario changes them; null if they are as shipped
+     * @param count how many of them nodes take part in, from 00 on
+     */
+    public static SessionProtocol compile(
+            int version, ProtocolChanges.@Nullable Changed changed, Map<String, Given> given, int count) {
+        List<ProtocolModel> models = changed != null ? changed.models() : models(version);
+        List<TransactionSpec> transactions = models.stream()
+                .filter(model -> version(model) <= version)
+                .map(model -> CompiledModels.of(model, version(model) == version ? own(model, given) : new TreeMap<>()))
+                .toList();
+        Set<String> unused = new LinkedHashSet<>(given.keySet());
+        models.stream().filter(model -> version(model) == version).forEach(model -> model.parameters()
+                .forEach(parameter -> unused.remove(parameter.name())));
+        return new SessionProtocol(
+                transactions,
+                count,
+                changed == null ? ChangedTransactions.NONE : changed.changes(),
+                List.copyOf(unused));
+    }
+
+    private static int version(ProtocolModel model) {
+        return TransactionId.version(model.id());
+    }
+
+    /** Those of the values that a transaction has a parameter for. */
+    private static Map<String, String> own(ProtocolModel model, Map<String, Given> given) {
+        Map<String, String> own = new LinkedHashMap<>();
+        for (ParameterModel parameter : model.parameters()) {
+            Given value = given.get(parameter.name());
+            if (value != null) {
+                own.put(parameter.name(), value.text());
+            }
+        }
+        return own;
+    }
+}

@@ -1,0 +1,102 @@
+package io.omerta.scenarios.run.compare;
+
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.run.model.RunSetup;
+import io.omerta.sim.network.gossipsub.GossipSubSpec;
+import io.omerta.sim.network.mining.MiningSpec;
+import io.omerta.sim.network.payment.PaymentsSpec;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.workload.WorkloadSpec;
+import io.omerta.sim.record.Metric;
+import io.omerta.sim.record.RunResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Changes of built-in models that keep an older run from replaying. A run's manifest records the revision of the models. Runs from
+ * before revision 1 are dated by the metrics that they lack.
+ */
+public final class ModelChanges {
+    /** The entry among the versions of a manifest. */
+    public static final String MANIFEST_KEY = "omerta-models";
+
+    private record Change(Predicate<WorkloadSpec> affects, String reason) {}
+
+    /** The first is revision 1. Append one whenever the trace of an unchanged scenario changes. */
+    private static final List<Change> REVISIONS = List.of(
+            new Change(
+                    workload -> workload instanceof SessionsSpec sessions && !sessions.startsWithHeads(),
+                    "protocol v2 nodes now announce most statements with the next greeting, and simulated ones gossip no"
+                            + " chains; run the scenario again, or set workload.metered.gossip to legacy"),
+            new Change(
+                    workload -> workload instanceof PaymentsSpec payments
+                            && payments.purchases().perDay() > 0,
+                    "honest payments now draw each delay from the statement and the peer, and expire during the run"),
+            new Change(
+                    workload -> workload instanceof SessionsSpec sessions && sessions.isMetered(),
+                    "a consumer now pays only the advance for a VM that it never reached"));
+
+    private ModelChanges() {}
+
+    public static int revision() {
+        return REVISIONS.size();
+    }
+
+    /** The corrections of models and of file readers that a recorded run of this scenario predates. */
+    public static List<String> sinceRecorded(Scenario scenario, RunResult recorded) {
+        List<String> changes = new ArrayList<>(sinceRecorded(scenario, recorded.metrics()));
+        changes.addAll(
+                sinceRevision(scenario, recorded.manifest().dependencies().getOrDefault(MANIFEST_KEY, "0")));
+        if (RunSetup.lines(recorded).isEmpty()) { // its program did not say how it read files
+            scenario.notes()
+                    .facts()
+                    .values()
+                    .forEach(reading -> changes.add(
+                            "columns, units and hosts of data files are now matched by name (" + reading + ")"));
+        }
+        return changes;
+    }
+
+    static List<String> sinceRevision(Scenario scenario, String recorded) {
+        if (!recorded.matches("[0-9]{1,9}") || Integer.parseInt(recorded) > revision()) {
+            return List.of("the run has revision " + recorded + " of the models, and this program has revision "
+                    + revision() + "; upgrade omerta");
+        }
+        return REVISIONS.stream()
+                .skip(Integer.parseInt(recorded))
+                .filter(change -> workloads(scenario).stream().anyMatch(change.affects()))
+                .map(Change::reason)
+                .toList();
+    }
+
+    private static List<WorkloadSpec> workloads(Scenario scenario) {
+        return Stream.concat(Stream.of(scenario), scenario.variants().stream().map(Variant::scenario))
+                .filter(each -> each.subject() instanceof Subject.Mesh)
+                .map(each -> each.mesh().workload())
+                .toList();
+    }
+
+    /** One sentence for each correction before revision 1 that the recorded run of this scenario predates. */
+    public static List<String> sinceRecorded(Scenario scenario, List<Metric> recorded) {
+        List<WorkloadSpec> workloads = workloads(scenario);
+        List<String> changes = new ArrayList<>();
+        if (workloads.stream().anyMatch(GossipSubSpec.class::isInstance) && lacks(recorded, "gossipsub.prunes")) {
+            changes.add(
+                    "the gossipsub model now has the gossip factor, outbound quota and score function of GossipSub v1.1");
+        }
+        if (workloads.stream()
+                        .anyMatch(workload -> workload instanceof MiningSpec mining && !Double.isNaN(mining.gamma()))
+                && lacks(recorded, "mining.gamma")) {
+            changes.add("miners now relay both blocks of a tie, so that gamma also holds on a sparse overlay");
+        }
+        return changes;
+    }
+
+    private static boolean lacks(List<Metric> metrics, String name) {
+        return metrics.stream().noneMatch(metric -> metric.name().endsWith(name));
+    }
+}

@@ -1,0 +1,5 @@
+/** Writes the files of a run folder. */
+@NullMarked
+package io.omerta.scenarios.run.folder;
+
+import org.jspecify.annotations.NullMarked;

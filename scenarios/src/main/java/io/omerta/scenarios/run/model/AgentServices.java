@@ -1,0 +1,41 @@
+package io.omerta.scenarios.run.model;
+
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.sim.agents.llm.Conversations;
+import io.omerta.sim.agents.node.AgentSpec;
+import io.omerta.sim.agents.node.AgentsSpec;
+import io.omerta.sim.agents.policy.RecordedDecision;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * What agents of all replications share.
+ *
+ * @param conversations with language models
+ * @param log is told what agents decide, by several threads
+ */
+public record AgentServices(Conversations conversations, Consumer<RecordedDecision> log) {
+    /** Its agents, and those that its swarm may draw in their place. */
+    public static AgentsSpec agentsOf(Scenario scenario) {
+        AgentsSpec own = scenario.subject() instanceof Subject.Mesh mesh ? mesh.agents() : AgentsSpec.NONE;
+        if (scenario.swarm() == null) {
+            return own;
+        }
+        List<AgentSpec> all = new ArrayList<>(own.members());
+        scenario.swarm()
+                .options("agents")
+                .values()
+                .forEach(option -> all.addAll(agentsOf(option).members()));
+        return new AgentsSpec(all, own.conversations(), own.search());
+    }
+
+    /** Recorded answers only, and nobody listens. */
+    public static AgentServices recorded(Scenario scenario) {
+        Conversations.Rules rules = scenario.subject() instanceof Subject.Mesh mesh
+                ? mesh.agents().conversations()
+                : Conversations.Rules.NONE;
+        return new AgentServices(new Conversations(rules, null), decision -> {});
+    }
+}

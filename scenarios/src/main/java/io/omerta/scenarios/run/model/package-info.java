@@ -1,0 +1,5 @@
+/** Builds the model of one replication from a scenario. */
+@NullMarked
+package io.omerta.scenarios.run.model;
+
+import org.jspecify.annotations.NullMarked;

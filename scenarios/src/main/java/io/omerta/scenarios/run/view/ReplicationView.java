@@ -1,0 +1,198 @@
+package io.omerta.scenarios.run.view;
+
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.reports.view.Recording;
+import io.omerta.reports.view.Stretch;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.model.AgentServices;
+import io.omerta.scenarios.run.model.FaultTimes;
+import io.omerta.scenarios.run.model.MeshModel;
+import io.omerta.scenarios.run.model.ScenarioModel;
+import io.omerta.sim.kernel.PrimitiveKernel;
+import io.omerta.sim.kernel.SimulationFailure;
+import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.Network;
+import io.omerta.sim.network.observe.NodeSteps;
+import io.omerta.sim.network.protocol.NumberedSessions;
+import io.omerta.sim.network.region.Region;
+import io.omerta.sim.network.session.SessionListener;
+import io.omerta.sim.network.session.SessionWorkload;
+import io.omerta.sim.network.session.WatchedSessions;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.study.ReplicationModel;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+
+/**
+ * Runs one replication again with somebody watching. As a run repeats itself, nothing need have been recorded of it before.
+ */
+public final class ReplicationView {
+    /**
+     * @param trace SHA-256 of what happened
+     * @param causeNanos when what led to the first violation has happened, if there is one that tells
+     */
+    public record Seen(Recording recording, String trace, OptionalLong causeNanos) {}
+
+    /** Built-in models without state machines get a sequence diagram up to this size; plug-ins always do. */
+    private static final int DIAGRAM_NODES_MAX = 30;
+
+    private ReplicationView() {}
+
+    /**
+     * Records from the beginning; if the first violation comes too late for that, the replication is run once more for the time
+     * around it.
+     *
+     * @param scenario without variants
+     * @param seed of the replication
+     * @param subtitle says which replication of which run it is
+     * @param progress is told now and then how many events have been executed
+     * @throws InvalidInputException if the scenario has no network
+     */
+    public static Seen record(Scenario scenario, long seed, String subtitle, LongConsumer progress) throws Exception {
+        Seen first = record(scenario, seed, subtitle, Stretch.from(0), progress);
+        OptionalLong cause = first.causeNanos();
+        if (cause.isEmpty() || first.recording().reaches(cause.getAsLong())) {
+            return first;
+        }
+        return record(scenario, seed, subtitle, first.recording().around(cause.getAsLong()), progress);
+    }
+
+    /** Like the other one, for a stretch of the caller's. */
+    public static Seen record(Scenario scenario, long seed, String subtitle, Stretch stretch, LongConsumer progress)
+            throws Exception {
+        Scenario drawn = scenario.of(seed);
+        if (!(drawn.subject() instanceof Subject.Mesh mesh)) {
+            throw new InvalidInputException("there is nothing to play back: " + scenario.name()
+                    + " is a study without a network; see its report");
+        }
+        ScenarioModel model =
+                new ScenarioModel(drawn, seed, new PrimitiveKernel(drawn.queue()), AgentServices.recorded(scenario));
+        MeshModel watched = (MeshModel) model.model();
+        Network network = watched.network();
+        List<Region> regions = network.population().preset().regions();
+        Recording recording = new Recording(
+                new Recording.Stage(
+                        scenario.title(),
+                        subtitle,
+                        regions.stream().map(Region::name).toList(),
+                        regions.stream().map(Region::key).toList(),
+                        IntStream.range(0, network.nodes())
+                                .map(network.population()::regionOf)
+                                .toArray(),
+                        IntStream.range(0, network.nodes())
+                                .mapToObj(mesh.network().nodes()::id)
+                                .toList()),
+                stretch);
+        mesh.faults()
+                .forEach(fault -> recording.mark(new Recording.Mark(
+                        "fault",
+                        FaultTimes.label(fault) + " from " + VirtualTime.format(fault.at()),
+                        fault.at(),
+                        FaultTimes.end(fault))));
+        Function<Hash, String> names = sessionNames(watched.workload());
+        SeenViolations violations = new SeenViolations(names);
+        network.addLifecycle(new SeenStatus(network, recording));
+        boolean hasMachines =
+                watched.workload() instanceof SessionWorkload || watched.workload() instanceof WatchedSessions;
+        boolean isPlugin =
+                !hasMachines && !watched.workload().getClass().getName().startsWith("io.omerta.sim.");
+        NodeSteps steps = isPlugin || (!hasMachines && network.nodes() <= DIAGRAM_NODES_MAX)
+                ? NodeSteps.observe(network, new SeenNodes(network, recording))
+                : null;
+        network.addObserver(new SeenMessages(network, recording));
+        if (watched.workload() instanceof SessionWorkload sessions && mesh.workload() instanceof SessionsSpec spec) {
+            sessions.listen(
+                    both(new SeenSteps(spec.protocol().known(), peers(sessions), recording, names), violations));
+        }
+        if (watched.workload() instanceof WatchedSessions own) {
+            own.listen(both(new SeenSteps(own.transactions(), peers(own), recording, names), violations));
+        }
+        model.kernel().trace().atMarks(progress);
+        OptionalLong cause;
+        try {
+            model.run();
+            cause = violations.mark(
+                    watched.checks(),
+                    model.kernel().now(),
+                    check -> isPlugin
+                            ? ViolationTime.of(
+                                    drawn, seed, check, model.kernel().trace())
+                            : OptionalLong.empty(),
+                    recording);
+        } catch (SimulationFailure failure) {
+            if (!isPlugin || failure.getCause() instanceof VirtualMachineError) {
+                throw failure;
+            }
+            // A hunt reports an exception in a plug-in as a finding, so the steps that led to it are worth showing.
+            cause = OptionalLong.of(failure.timeNanos());
+            recording.mark(new Recording.Mark(
+                    "violation", "The model failed: " + failure.getCause(), failure.timeNanos(), failure.timeNanos()));
+        }
+        if (steps != null) {
+            steps.flush();
+        }
+        return new Seen(recording, model.kernel().trace().sha256(), cause);
+    }
+
+    private static Function<Hash, String> sessionNames(ReplicationModel workload) {
+        if (workload instanceof NumberedSessions numbered) {
+            Map<Hash, String> known = new HashMap<>();
+            return session -> known.computeIfAbsent(session, id -> Integer.toString(numbered.numberOf(id)));
+        }
+        return new SessionNames()::of;
+    }
+
+    private static SessionListener both(SeenSteps steps, SeenViolations violations) {
+        return (nanos, node, session, input, outcome) -> {
+            steps.stepped(nanos, node, session, input, outcome);
+            violations.stepped(session.session(), nanos);
+        };
+    }
+
+    private static SeenSteps.Peers peers(WatchedSessions sessions) {
+        return new SeenSteps.Peers() {
+            @Override
+            public PeerId peer(int node) {
+                return sessions.peer(node);
+            }
+
+            @Override
+            public OptionalInt node(PeerId peer) {
+                return sessions.address(peer);
+            }
+
+            @Override
+            public long clockMillis(long timeNanos) {
+                return sessions.clockMillis(timeNanos);
+            }
+        };
+    }
+
+    private static SeenSteps.Peers peers(SessionWorkload sessions) {
+        return new SeenSteps.Peers() {
+            @Override
+            public PeerId peer(int node) {
+                return sessions.peer(node);
+            }
+
+            @Override
+            public OptionalInt node(PeerId peer) {
+                return sessions.address(peer);
+            }
+
+            @Override
+            public long clockMillis(long timeNanos) {
+                return SessionWorkload.clockMillis(timeNanos);
+            }
+        };
+    }
+}

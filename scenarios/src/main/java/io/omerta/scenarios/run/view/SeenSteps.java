@@ -1,0 +1,146 @@
+package io.omerta.scenarios.run.view;
+
+import io.omerta.protocol.language.model.EventModel;
+import io.omerta.protocol.language.model.TransitionModel;
+import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.Drop;
+import io.omerta.protocol.machine.MachineEffect;
+import io.omerta.protocol.machine.MachineInput;
+import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.Reasons;
+import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.reports.view.Recording;
+import io.omerta.sim.network.session.SessionListener;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Notes every step of every machine: what it heard, which guards let it on or kept it back, what it sent. */
+public final class SeenSteps implements SessionListener {
+    private final Peers peers;
+    private final Recording recording;
+    private final Map<String, Reasons> reasons = new TreeMap<>();
+    private final Function<Hash, String> names;
+    private @Nullable Struct lastBody;
+    private String lastContent = "";
+
+    /** Which node is which peer. */
+    public interface Peers {
+        PeerId peer(int node);
+
+        /** Empty for somebody who is none of the nodes. */
+        OptionalInt node(PeerId peer);
+
+        /** What the clocks of nodes show at a time of the run. */
+        long clockMillis(long timeNanos);
+    }
+
+    /** @param known the transactions that nodes take part in */
+    public SeenSteps(List<TransactionSpec> known, Peers peers, Recording recording) {
+        this(known, peers, recording, new SessionNames()::of);
+    }
+
+    SeenSteps(List<TransactionSpec> known, Peers peers, Recording recording, Function<Hash, String> names) {
+        this.names = names;
+        this.peers = peers;
+        this.recording = recording;
+        known.forEach(transaction -> reasons.put(transaction.model().id(), new Reasons(transaction)));
+    }
+
+    @Override
+    public void stepped(long timeNanos, int node, SessionKey session, MachineInput input, Outcome outcome) {
+        if (!recording.keeps(timeNanos)) {
+            recording.leaveStepOut(timeNanos);
+            return;
+        }
+        MachineInput.Received message = input instanceof MachineInput.Received received ? received : null;
+        Configuration after = outcome.next();
+        List<String> told = told(outcome);
+        Reasons why = reasons.get(session.transaction());
+        if (why != null) {
+            boolean refused = outcome.effects().stream()
+                    .anyMatch(effect ->
+                            effect instanceof MachineEffect.Dropped dropped && dropped.reason() == Drop.GUARD_FALSE);
+            why.of(after, input, refused, peers.peer(node), peers.clockMillis(timeNanos))
+                    .forEach(held -> told.addAll(held.lines()));
+        }
+        int step = recording.step(
+                timeNanos,
+                node,
+                names.apply(session.session()),
+                session.transaction() + " " + session.role(),
+                cause(input, outcome),
+                message == null ? -1 : peers.node(message.sender()).orElse(-1),
+                message == null ? "" : content(message.body()),
+                after.state().name(),
+                String.join("\n", told));
+        for (MachineEffect effect : outcome.effects()) {
+            if (effect instanceof MachineEffect.Send send) {
+                recording.sent(
+                        step, peers.node(send.to()).orElse(-1), send.message().name(), content(send.body()));
+            }
+        }
+    }
+
+    /** The same body is often sent to several. */
+    @SuppressWarnings("ReferenceEquality")
+    private String content(Struct body) {
+        if (body != lastBody) {
+            lastBody = body;
+            lastContent = recording.keepsContents() ? body.toString() : "";
+        }
+        return lastContent;
+    }
+
+    private static String cause(MachineInput input, Outcome outcome) {
+        if (input instanceof MachineInput.Received received) {
+            return received.message().name();
+        }
+        if (input instanceof MachineInput.Triggered triggered) {
+            return triggered.trigger();
+        }
+        if (input instanceof MachineInput.Start) {
+            return "start";
+        }
+        // The number of a timer says nothing; the transition that it caused has its name.
+        return outcome.effects().stream()
+                .map(effect -> effect instanceof MachineEffect.Moved moved
+                                && moved.transition().event() instanceof EventModel.OnTimeout timeout
+                        ? "timeout " + timeout.parameter().name()
+                        : "")
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .orElse("timeout");
+    }
+
+    private static List<String> told(Outcome outcome) {
+        Configuration machine = outcome.next();
+        List<String> lines = new ArrayList<>();
+        for (MachineEffect effect : outcome.effects()) {
+            if (effect instanceof MachineEffect.Moved moved) {
+                TransitionModel transition = moved.transition();
+                TransitionModel.Branch branch = moved.branch();
+                lines.add(machine.actor().states().get(transition.from()).name() + " → "
+                        + machine.actor().states().get(branch.to()).name() + (moved.otherwise() ? " (else of " : " (")
+                        + "line " + transition.span().startPosition().line() + ")");
+            } else if (effect instanceof MachineEffect.Append append) {
+                lines.add("wrote " + append.block().name() + " to its chain");
+            } else if (effect instanceof MachineEffect.Dropped dropped) {
+                lines.add("dropped " + dropped.what() + ": " + dropped.reason().label());
+            } else if (effect instanceof MachineEffect.Deferred deferred) {
+                lines.add(deferred.message().name() + " waits for a later state");
+            } else if (effect instanceof MachineEffect.Faulted faulted) {
+                lines.add("error, step rolled back: " + faulted.fault());
+            }
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,89 @@
+package io.omerta.scenarios.run.view;
+
+import io.omerta.protocol.wire.Hash;
+import io.omerta.reports.view.Recording;
+import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.study.ReplicationFindings;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Marks the violations of a replication, and knows where to look for the first one. */
+final class SeenViolations {
+    /** How checks say when a property was first violated, to the millisecond. */
+    private static final Pattern FIRST = Pattern.compile("first at (\\d+\\.\\d+) s: (.*)", Pattern.DOTALL);
+
+    private static final Pattern SESSION = Pattern.compile("hash:([0-9a-f]{64})");
+
+    private final Map<Hash, Long> lastSteps = new HashMap<>();
+
+    private final Function<Hash, String> names;
+
+    /** @param names of sessions on the page */
+    SeenViolations(Function<Hash, String> names) {
+        this.names = names;
+    }
+
+    void stepped(Hash session, long nanos) {
+        lastSteps.put(session, nanos);
+    }
+
+    /**
+     * Marks each at its time, or else at the end.
+     *
+     * @param search finds the time of a check that names none, by its id
+     * @return when what led to the first one has happened; empty if none names a time
+     */
+    OptionalLong mark(
+            List<ReplicationFindings.Check> checks,
+            long endNanos,
+            Function<String, OptionalLong> search,
+            Recording recording) {
+        long earliest = Long.MAX_VALUE;
+        OptionalLong cause = OptionalLong.empty();
+        for (ReplicationFindings.Check check : checks) {
+            if (check.held()) {
+                continue;
+            }
+            Matcher first = FIRST.matcher(check.measured());
+            boolean timed = first.find();
+            OptionalLong known = timed
+                    ? OptionalLong.of(Math.round(Double.parseDouble(first.group(1)) * 1e9))
+                    : search.apply(check.id());
+            long at = known.orElse(endNanos);
+            String what = timed ? first.group(2) : check.measured();
+            recording.mark(
+                    new Recording.Mark("violation", "Violated: " + check.statement() + ". " + shortened(what), at, at));
+            if (known.isPresent() && at < earliest) {
+                earliest = at;
+                cause = OptionalLong.of(Math.min(at + VirtualTime.MILLISECOND, lastStep(what)));
+            }
+        }
+        return cause;
+    }
+
+    private String shortened(String text) {
+        return SESSION.matcher(text)
+                .replaceAll(named -> {
+                    Hash hash = Hash.ofHex(named.group(1));
+                    return lastSteps.containsKey(hash)
+                            ? "session " + names.apply(hash)
+                            : named.group(1).substring(0, 8);
+                })
+                .replace("session session", "session");
+    }
+
+    /** Of the session that a text names: one that is stuck is found out only when the run ends. */
+    private long lastStep(String text) {
+        return SESSION.matcher(text)
+                .results()
+                .map(named -> Hash.ofHex(named.group(1)))
+                .mapToLong(session -> lastSteps.getOrDefault(session, Long.MAX_VALUE))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+}

@@ -1,0 +1,50 @@
+package io.omerta.scenarios.run.warning;
+
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.model.AgentServices;
+import io.omerta.sim.agents.llm.LlmMind;
+import io.omerta.sim.agents.node.AgentSpec;
+import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.Study;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Language models in whose place a fallback decided: an attacker whose answers cannot be used looks harmless. */
+public final class UnheardModels {
+    private UnheardModels() {}
+
+    /** A sentence for each such agent. */
+    public static List<String> of(Scenario scenario, Study study) {
+        if (!(scenario.subject() instanceof Subject.Mesh mesh)) {
+            return List.of();
+        }
+        List<String> asking = AgentServices.agentsOf(scenario).members().stream()
+                .filter(member -> member.mind() instanceof LlmMind)
+                .map(AgentSpec::name)
+                .distinct()
+                .toList();
+        List<String> sentences = new ArrayList<>();
+        for (String name : asking) {
+            String metrics = mesh.agents().members().size() > 1 ? "agents." + name : "agents";
+            long unusable = sum(study, metrics + ".invalid");
+            if (unusable > 0) {
+                sentences.add(String.format(
+                        Locale.ROOT,
+                        "the language model of agent %s returned no valid action in %,d of %,d decisions, and the"
+                                + " fallback decided instead; with \"fallback: fail\" the run says why",
+                        name,
+                        unusable,
+                        sum(study, metrics + ".decisions")));
+            }
+        }
+        return sentences;
+    }
+
+    private static long sum(Study study, String metric) {
+        return Math.round(study.observations(metric).stream()
+                .mapToDouble(Observation::value)
+                .sum());
+    }
+}

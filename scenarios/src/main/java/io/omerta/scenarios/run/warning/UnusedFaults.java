@@ -1,0 +1,39 @@
+package io.omerta.scenarios.run.warning;
+
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.Study;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Faults that never struck, because every replication was over before: a run says nothing of them. */
+public final class UnusedFaults {
+    private UnusedFaults() {}
+
+    /** A note for each. */
+    public static List<String> of(String variant, Scenario scenario, Study study) {
+        List<String> notes = new ArrayList<>();
+        double endSeconds = study.observations("run.virtual_time").stream()
+                .mapToDouble(Observation::value)
+                .max()
+                .orElse(Double.POSITIVE_INFINITY);
+        if (scenario.subject() instanceof Subject.Mesh mesh && scenario.swarm() == null) {
+            for (int i = 0; i < mesh.faults().size(); i++) {
+                Fault fault = mesh.faults().get(i);
+                if (fault.at() > endSeconds * VirtualTime.SECOND) {
+                    notes.add(Warnings.note("faults[" + i + "], a "
+                            + fault.getClass().getSimpleName().toLowerCase(Locale.ROOT) + " at "
+                            + VirtualTime.format(fault.at())
+                            + (variant.isEmpty() ? "" : " in variant " + variant)
+                            + ", was never injected: every replication had ended by "
+                            + VirtualTime.format((long) (endSeconds * VirtualTime.SECOND))));
+                }
+            }
+        }
+        return notes;
+    }
+}

@@ -1,0 +1,149 @@
+package io.omerta.scenarios.run.warning;
+
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.network.session.behaviour.Behaviour;
+import io.omerta.sim.network.workload.NodeGossip;
+import io.omerta.sim.network.workload.SessionProtocol;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.workload.SessionsSpec.Knowledge;
+import io.omerta.sim.network.workload.SessionsSpec.Metered;
+import io.omerta.sim.schema.ChoiceSchema;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** The {@link UnusedSettings} of sessions: mostly what is of the other version of the protocol. */
+final class UnusedSessionKeys {
+    private record Part(String key, Function<Metered, Object> value) {}
+
+    /** The keys of {@code metered} that mean nothing in version 1. */
+    private static final List<Part> OF_VERSION_2 = List.of(
+            new Part("dealt", Metered::dealtMicros),
+            new Part("strangers", Metered::strangers),
+            new Part("lock_duration", Metered::lockNanos),
+            new Part("laptops", Metered::laptops),
+            new Part("companions", Metered::companions),
+            new Part("away", metered -> metered.absence() != null),
+            new Part("from", Metered::fromNanos),
+            new Part("grace", Metered::graceDays),
+            new Part("gossip", Metered::gossip),
+            new Part("founders", metered -> metered.members().founders() != null),
+            new Part("joins", metered -> metered.members().joins()),
+            new Part("office_hours", metered -> metered.members().officeHours()),
+            new Part("with_witnesses", metered -> metered.members().withWitnesses()),
+            new Part("required_properties", Metered::requiredProperties),
+            new Part("without", Metered::without));
+
+    private UnusedSessionKeys() {}
+
+    /** Adds a sentence for each. */
+    static void add(Scenario scenario, SessionsSpec spec, List<String> idle) {
+        for (String name : spec.protocol().unusedParameters()) {
+            idle.add(sentence("parameters." + name, "only " + otherVersion(spec) + " has it"));
+        }
+        addChanges("changes", spec.protocol(), spec, idle);
+        for (int i = 0; i < spec.faulty().size(); i++) {
+            addFaulty("faulty[" + i + "]", spec.faulty().get(i), spec, idle);
+            UnusedSettings.addIfNobody(
+                    "workload.faulty[" + i + "]", spec.faulty().get(i).nodes(), scenario, idle);
+        }
+        addKnowledge(spec, idle);
+        if (spec.isMetered()) {
+            idle.addAll(FixedParameters.warnings(spec.protocol()));
+            addMeters(scenario, spec, idle);
+        }
+        addLostDisks(scenario.mesh().faults(), idle);
+        Long duration = scenario.durationNanos();
+        for (int i = 0; i < spec.locks().size(); i++) {
+            if (duration != null && spec.locks().get(i).atNanos() > duration) {
+                idle.add(sentence("locks[" + i + "]", "the run ends before it"));
+            }
+        }
+        if (spec.isMetered() && spec.reach() == SessionsSpec.Reach.ATTESTATION) {
+            idle.add(sentence("until attestation", "in protocol v2, consumers pay for what they use"));
+        }
+        if (!spec.isMetered() && spec.metered().job() != null) {
+            idle.add("no task of workload.metered.job gets done: it needs " + otherVersion(spec));
+        }
+        for (Part part : OF_VERSION_2) {
+            if (Objects.equals(part.value.apply(spec.metered()), part.value.apply(Metered.USUAL))) {
+                continue;
+            }
+            if (!spec.isMetered()) {
+                idle.add(sentence("metered." + part.key, "only " + otherVersion(spec) + " has it"));
+            } else if (spec.metered().members().founders() != null
+                    && List.of("dealt", "strangers").contains(part.key)) {
+                idle.add(sentence("metered." + part.key, "with founders, nodes start without earlier trades"));
+            }
+        }
+    }
+
+    /** Nobody takes a lock with another number of them, and a run without locks violates nothing. */
+    private static void addMeters(Scenario scenario, SessionsSpec spec, List<String> idle) {
+        SessionsSpec.Absence absence = spec.metered().absence();
+        int meters = absence == null ? MoneyLock.CABAL : UnusedSettings.count(absence.meters(), scenario);
+        if (meters != MoneyLock.CABAL) {
+            idle.add((meters == 0 ? "nobody signs for a consumer that is away" : "no lock can be made")
+                    + ": workload.metered.away.meters has " + meters + " nodes, and needs " + MoneyLock.CABAL);
+        }
+    }
+
+    private static void addChanges(String key, SessionProtocol protocol, SessionsSpec spec, List<String> idle) {
+        int other = spec.isMetered() ? 1 : 2;
+        if (!spec.runsVersion(other)) {
+            for (String file : protocol.changes().filesOfVersion(other)) {
+                idle.add(sentence(key + " of " + file, "only " + otherVersion(spec) + " runs that file"));
+            }
+        }
+    }
+
+    private static void addFaulty(String key, SessionsSpec.Faulty faulty, SessionsSpec spec, List<String> idle) {
+        Behaviour behaviour = faulty.behaviour();
+        String lack =
+                switch (behaviour.needs()) {
+                    case NOTHING -> "";
+                    case VERSION_1 -> spec.runsVersion(1) ? "" : otherVersion(spec);
+                    case VERSION_2 -> spec.runsVersion(2) ? "" : otherVersion(spec);
+                    case WHOLE_PEERS -> spec.isOfWholePeers() ? "" : "full nodes (\"knowledge: gossip\")";
+                };
+        if (!lack.isEmpty()) {
+            idle.add(sentence(key + ".behaviour " + ChoiceSchema.word(behaviour), "it needs " + lack));
+        }
+        if (faulty.protocol() != null) {
+            addChanges(key + ".changes", faulty.protocol(), spec, idle);
+        }
+    }
+
+    private static void addKnowledge(SessionsSpec spec, List<String> idle) {
+        if (spec.isMetered() && spec.knowledge() == Knowledge.OWN) {
+            idle.add(sentence("knowledge own", "protocol v2 nodes always gossip"));
+        }
+        if (spec.isMetered() && spec.runsVersion(1) && spec.metered().gossip() == NodeGossip.LIVE) {
+            idle.add(sentence("metered.gossip live", "a network that starts with protocol v1 uses legacy gossip"));
+        }
+        if (spec.eclipse() != null && !spec.isMetered() && spec.knowledge() != Knowledge.GOSSIP) {
+            idle.add(sentence("eclipse", "nodes have neighbours only with \"knowledge: gossip\""));
+        }
+    }
+
+    private static void addLostDisks(List<Fault> faults, List<String> idle) {
+        for (int i = 0; i < faults.size(); i++) {
+            if (faults.get(i).loseDurableState()) {
+                idle.add("no property is checked for the nodes of faults[" + i
+                        + "] once they have lost their disks: such a node may contradict its earlier signatures, so it"
+                        + " does not count as honest");
+            }
+        }
+    }
+
+    private static String otherVersion(SessionsSpec spec) {
+        int other = spec.isMetered() ? 1 : 2;
+        return "protocol v" + other + " (\"version: " + other + "\")";
+    }
+
+    private static String sentence(String key, String reason) {
+        return "workload." + key + " has no effect: " + reason;
+    }
+}

@@ -1,0 +1,179 @@
+package io.omerta.scenarios.run.warning;
+
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.model.Swarm;
+import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.run.MeshNetwork;
+import io.omerta.scenarios.run.model.MeshModel;
+import io.omerta.scenarios.run.model.UnmeasuredMetric;
+import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.network.fault.NodeSelection;
+import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.network.fault.RecordedChurn;
+import io.omerta.sim.network.payment.AttackSpec;
+import io.omerta.sim.network.payment.PaymentsSpec;
+import io.omerta.sim.network.region.NodePopulation;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.study.ReplicationModel;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What a scenario sets and its run cannot use. Variants may share such keys with others that use them, so they are not refused; but what
+ * holds in the run says nothing of them.
+ */
+public final class UnusedSettings {
+    private UnusedSettings() {}
+
+    /** A warning for each, once for all variants that have it. */
+    public static List<String> of(Scenario scenario) {
+        Map<String, List<String>> idle = new LinkedHashMap<>();
+        for (Variant variant : scenario.variants()) {
+            List<String> own = in(variant.scenario());
+            own.addAll(UnusedVariantKeys.of(variant, scenario));
+            idle.put(variant.name(), own);
+        }
+        if (idle.isEmpty()) {
+            idle.put("", in(scenario));
+        }
+        return Warnings.once(idle, "variants");
+    }
+
+    private static List<String> in(Scenario scenario) {
+        List<String> idle = new ArrayList<>(scenario.notes().warnings());
+        if (scenario.warmUpNanos() > 0) {
+            addWarmUp(UnmeasuredMetric.model(scenario).model(), idle);
+        }
+        if (scenario.subject() instanceof Subject.Mesh mesh) {
+            addFaults(scenario, mesh, idle);
+            if (mesh.workload() instanceof SessionsSpec spec) {
+                UnusedSessionKeys.add(scenario, spec, idle);
+            } else if (mesh.workload() instanceof PaymentsSpec payments) {
+                addLateMoves(payments, idle);
+                addLocksWithoutStamp(payments, idle);
+            }
+        } else if (scenario.subject() instanceof Subject.Economy economy) {
+            idle.addAll(economy.study().idleSettings());
+        }
+        if (scenario.swarm() != null) {
+            addDrawn(scenario.swarm(), idle);
+        }
+        return idle;
+    }
+
+    /** What holds of the scenario as it stands has been said; the rest is said of the first value that it holds of. */
+    private static void addDrawn(Swarm swarm, List<String> idle) {
+        List<String> said = new ArrayList<>(idle);
+        idle.addAll(swarm.idleSettings());
+        swarm.options("").forEach((drawn, option) -> {
+            for (String sentence : in(option)) {
+                if (!said.contains(sentence)) {
+                    said.add(sentence);
+                    idle.add("where swarm testing draws " + drawn + ", " + sentence);
+                }
+            }
+        });
+    }
+
+    private static void addLateMoves(PaymentsSpec spec, List<String> idle) {
+        long late = spec.attack().moves().stream()
+                .filter(move -> move.atSeconds() >= spec.auditSeconds())
+                .count();
+        if (late > 0) {
+            idle.add(late + " of workload.attack.moves " + (late == 1 ? "comes" : "come")
+                    + " too late: the ledgers are audited after " + TimeUnit.SECONDS.toDays(spec.auditSeconds())
+                    + " d; raise workload.days");
+        }
+    }
+
+    /** Who means a lock to be uncovered makes it so by more than a stamp. */
+    private static void addLocksWithoutStamp(PaymentsSpec spec, List<String> idle) {
+        Map<String, Long> most = new LinkedHashMap<>();
+        spec.attack().accounts().forEach(account -> most.put(account.name(), account.moneyMicros()));
+        List<AttackSpec.Lock> locks = spec.attack().moves().stream()
+                .filter(AttackSpec.Lock.class::isInstance)
+                .map(AttackSpec.Lock.class::cast)
+                .toList();
+        locks.forEach(lock -> lock.to().forEach(provider -> most.merge(provider, lock.amountMicros(), Long::sum)));
+        List<String> labels = locks.stream()
+                .filter(lock -> {
+                    long left = most.getOrDefault(lock.by(), 0L) - lock.amountMicros();
+                    return left >= 0 && left < spec.stampMicros();
+                })
+                .map(AttackSpec.Lock::label)
+                .toList();
+        if (!labels.isEmpty()) {
+            idle.add("the lock " + labels.get(0) + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more")
+                    + " of workload.attack.moves cannot be confirmed in full: nothing is left for the deposit;"
+                    + " lock less than the account has, or set workload.stamp to 0 cr");
+        }
+    }
+
+    private static void addFaults(Scenario scenario, Subject.Mesh mesh, List<String> idle) {
+        if (mesh.workload() instanceof PaymentsSpec && !mesh.faults().isEmpty()) {
+            idle.add("faults have no effect: the payments workload does not use the network; see workload.news"
+                    + " and workload.dozing");
+        }
+        for (int i = 0; i < mesh.faults().size(); i++) {
+            Fault fault = mesh.faults().get(i);
+            addIfNobody("faults[" + i + "]", fault.nodes(), scenario, idle);
+            if (fault instanceof RecordedChurn churn) {
+                UnusedTraceHosts.add(i, churn, scenario, idle);
+            }
+            if (fault instanceof Fault.Partition partition) {
+                for (int group = 0; group < partition.groups().size(); group++) {
+                    addIfNobody(
+                            "faults[" + i + "].groups[" + group + "]",
+                            partition.groups().get(group),
+                            scenario,
+                            idle);
+                }
+            }
+        }
+    }
+
+    /** Of a fraction that is rounded to no node, though one of 0 is meant so, and of a place where nobody is. */
+    static void addIfNobody(String key, NodeSelector selector, Scenario scenario, List<String> idle) {
+        int nodes = scenario.mesh().network().nodes().count();
+        if (selector instanceof NodeSelector.Fraction part && part.fraction() > 0 && part.of(nodes) == 0) {
+            idle.add(key + " has no node: its fraction of " + nodes
+                    + " is less than half a node; give {count: 1} or more nodes");
+        } else if ((selector instanceof NodeSelector.InRegion || selector instanceof NodeSelector.WithAccess)
+                && count(selector, scenario) == 0) {
+            idle.add(key + " has no node in the first replication: none of the " + nodes
+                    + " has that region or connection");
+        }
+    }
+
+    /** How many nodes are selected in the first replication. */
+    public static int count(NodeSelector selector, Scenario scenario) {
+        RandomStreams streams = new RandomStreams(scenario.seed());
+        NodePopulation population = MeshNetwork.population(scenario.mesh().network(), streams);
+        return new NodeSelection(population)
+                .select(selector, streams.stream("idle"), new BitSet())
+                .cardinality();
+    }
+
+    private static void addWarmUp(ReplicationModel model, List<String> idle) {
+        if (model instanceof MeshModel mesh && !heedsWarmUp(mesh.workload())) {
+            idle.add("warm_up applies only to network metrics: this workload measures from the start");
+        } else if (!heedsWarmUp(model)) {
+            idle.add("warm_up has no effect: this study measures from the start");
+        }
+    }
+
+    /** By its class, so that it is true of the models of plug-ins too. */
+    private static boolean heedsWarmUp(ReplicationModel model) {
+        try {
+            return model.getClass().getMethod("warmUpEnded").getDeclaringClass() != ReplicationModel.class;
+        } catch (NoSuchMethodException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

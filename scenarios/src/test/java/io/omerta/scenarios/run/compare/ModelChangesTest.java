@@ -1,0 +1,45 @@
+package io.omerta.scenarios.run.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.Runs;
+import io.omerta.sim.record.RunResult;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ModelChangesTest {
+    private static final String YAML =
+            """
+            schema_version: 2
+            name: pair
+            replications: 1
+            duration: 1 min
+            network: {preset: omerta, nodes: 8}
+            workload: {type: sessions, sessions: 1}
+            """;
+
+    private final Scenario scenario = Runs.scenario(YAML);
+
+    @Test
+    void aRunRecordsTheCurrentRevisionAndPredatesNoChange() {
+        RunResult result = Runs.run(scenario).result();
+        assertEquals(
+                "" + ModelChanges.revision(), result.manifest().dependencies().get("omerta-models"));
+        assertEquals(List.of(), ModelChanges.sinceRecorded(scenario, result));
+    }
+
+    @Test
+    void anOlderRunIsToldOnlyOfChangesToItsWorkload() {
+        assertTrue(ModelChanges.sinceRevision(scenario, "0").get(0).contains("workload.metered.gossip"));
+        assertEquals(List.of(), ModelChanges.sinceRevision(Runs.scenario(YAML, "workload.version=1"), "0"));
+    }
+
+    @Test
+    void aRunOfAnUnknownRevisionAsksForAnUpgrade() {
+        for (String revision : List.of("" + (ModelChanges.revision() + 1), "2b")) {
+            assertTrue(ModelChanges.sinceRevision(scenario, revision).get(0).endsWith("upgrade omerta"));
+        }
+    }
+}
