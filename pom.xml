@@ -41,13 +41,21 @@
 
   <modules>
     <module>sim-core/bom</module>
+    <module>protocol/core</module>
+    <module>protocol/language</module>
+    <module>protocol/v1</module>
+    <module>protocol/v2</module>
     <module>protocol</module>
     <module>sim-core</module>
+    <module>sim-network/core</module>
+    <module>sim-network/models</module>
     <module>sim-network</module>
     <module>sim-agents</module>
     <module>sim-economics</module>
     <module>reports</module>
     <module>scenarios</module>
+    <module>node/mesh</module>
+    <module>node/daemon</module>
     <module>node</module>
   </modules>
 
@@ -93,13 +101,21 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>io.omerta</groupId><artifactId>protocol-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>protocol-language</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>protocol-v1</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>protocol-v2</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>sim-network-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>sim-network-models</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-network</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-agents</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-economics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>scenarios</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>node-daemon</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>nl.tudelft.simulation</groupId><artifactId>dsol-core</artifactId><version>${dsol.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId><version>${commons-math.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-rng-simple</artifactId><version>${commons-rng.version}</version></dependency>
@@ -122,7 +138,7 @@
       <dependency><groupId>org.jfree</groupId><artifactId>jfreechart</artifactId><version>${jfreechart.version}</version></dependency>
       <dependency><groupId>org.apache.xmlgraphics</groupId><artifactId>batik-svggen</artifactId><version>${batik.version}</version></dependency>
       <dependency><groupId>org.apache.xmlgraphics</groupId><artifactId>batik-dom</artifactId><version>${batik.version}</version></dependency>
-      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.17</version></dependency>
+      <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-bom</artifactId><version>2.0.17</version><type>pom</type><scope>import</scope></dependency>
       <!-- LSP4J asks for a range of versions. -->
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>

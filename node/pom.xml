@@ -28,27 +28,16 @@
   </dependencyManagement>
 
   <dependencies>
+    <dependency><groupId>io.omerta</groupId><artifactId>node-daemon</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>scenarios</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>
-    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId></dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId></dependency>
-    <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId></dependency>
-    <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>3.7.1</version></dependency>
     <dependency><groupId>org.eclipse.lsp4j</groupId><artifactId>org.eclipse.lsp4j</artifactId><version>0.24.0</version></dependency>
-    <dependency><groupId>com.github.oshi</groupId><artifactId>oshi-core</artifactId><version>7.5.0</version></dependency>
-    <dependency><groupId>net.fornwall</groupId><artifactId>jelf</artifactId><version>0.9.0</version></dependency>
-    <!-- Archives of container images and batch jobs. -->
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version></dependency>
-    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.7-4</version></dependency>
-    <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>1.10</version></dependency>
     <!-- EPL 2.0. Places the states of diagrams; its serializer and the annotations of Guava are not needed. -->
     <dependency>
       <groupId>org.eclipse.elk</groupId>
@@ -61,10 +50,11 @@
         <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId><version>7.3.1</version><scope>test</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-server-mock</artifactId><version>7.3.1</version><scope>test</scope></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>node-daemon</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -135,13 +125,13 @@
                       <fileset dir="${root}/scenarios/src/main/resources/io/omerta/scenarios/presets"/>
                     </copy>
                     <copy todir="${staged}/sources" flatten="true">
-                      <fileset dir="${root}" includes="*/target/*-sources.jar"/>
+                      <fileset dir="${root}" includes="*/target/*-sources.jar,*/*/target/*-sources.jar"/>
                     </copy>
                     <!-- Of the offered API alone: docs/java-api.md. -->
                     <javadoc destdir="${staged}/javadoc" classpathref="maven.compile.classpath" encoding="UTF-8" failonerror="true"
                              useexternalfile="true" doctitle="Omerta Java API" windowtitle="Omerta Java API">
                       <arg line="-quiet -notimestamp -Xdoclint:none -J-XX:TieredStopAtLevel=1"/>
-                      <fileset dir="${root}" includes="*/src/main/java/**/*.java">
+                      <fileset dir="${root}" includes="*/src/main/java/**/*.java,*/*/src/main/java/**/*.java">
                         <or><filename name="sim-core/**"/><contains text="@API("/></or>
                       </fileset>
                     </javadoc>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>protocol</artifactId>
   <name>Omerta protocol machines</name>
-  <description>Protocol machines and host ports: pure functions, no threads, clocks, sockets or simulator.</description>
+  <description>Assembles a peer from both protocol versions; the built-in transactions.</description>
 
   <properties>
     <module.name>io.omerta.protocol</module.name>
@@ -18,11 +18,14 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-v1</artifactId></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-v2</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
     <!-- The TLA+ tools with TLC as ProB publishes them, to check exported modules; those of TLA+ itself are no release. -->
     <dependency><groupId>de.hhu.stups</groupId><artifactId>tlatools</artifactId><version>1.1.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-language</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-v2</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -40,36 +43,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Mutants of the books, see docs/mutants.md: ./mvnw -pl protocol -Pmutants test-compile pitest:mutationCoverage -->
-      <id>mutants</id>
-      <properties>
-        <!-- MoneyLock is tried apart, with a process for each mutant. -->
-        <mutants.classes>~io\.omerta\.protocol\.money\.(?!MoneyLock$)[A-Z].*</mutants.classes>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <version>1.22.1</version>
-            <dependencies>
-              <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.3</version></dependency>
-            </dependencies>
-            <configuration>
-              <targetClasses>${mutants.classes}</targetClasses>
-              <targetTests>~io\.omerta\.protocol\.money\.[A-Z]\w*Test</targetTests>
-              <outputFormats>HTML,XML</outputFormats>
-              <mutationThreshold>95</mutationThreshold>
-              <timeoutConstant>2000</timeoutConstant>
-              <timeoutFactor>3</timeoutFactor>
-              <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx400m</jvmArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

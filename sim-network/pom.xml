@@ -9,36 +9,24 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>sim-network</artifactId>
-  <name>Omerta network models</name>
-  <description>Regions, delay laws, bandwidth, faults, overlays; the simulated host of protocol machines.</description>
+  <name>Omerta on the simulated network</name>
+  <description>Omerta's sessions and payments, and protocols in .omt, as workloads.</description>
 
   <properties>
     <module.name>io.omerta.sim.network</module.name>
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.omerta</groupId><artifactId>sim-network-models</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId></dependency>
-    <dependency><groupId>org.jgrapht</groupId><artifactId>jgrapht-core</artifactId></dependency>
-    <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-language</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-v2</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>sim-network-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>sim-network-models</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>test-fixtures</id>
-            <goals><goal>test-jar</goal></goals>
-            <!-- Other modules ask for it even in the launcher's build, which compiles no tests. -->
-            <configuration><skip>false</skip></configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>
