@@ -19,12 +19,15 @@ final class VersionSeam {
     private static final DescribedPredicate<JavaClass> WIRING =
             ModuleArrows.named("Peer", "PeerParts", "SessionWorkload", "SessionNodes");
 
+    /** Names one class of every module, only to find its jar. */
+    private static final DescribedPredicate<JavaClass> MODULE_LIST = ModuleArrows.named("ProgramModules");
+
     private VersionSeam() {}
 
     static List<ArchRule> rules() {
         return List.of(
                 noClasses()
-                        .that(not(V1.or(ADAPTERS).or(MIGRATION)))
+                        .that(not(V1.or(ADAPTERS).or(MIGRATION).or(MODULE_LIST)))
                         .should()
                         .dependOnClassesThat(V1)
                         .as("v1 is used only by its adapters and the migration"),

@@ -15,6 +15,7 @@ public enum NodeGossip {
     /** As releases without feature negotiation were simulated: each statement is announced to all neighbours, heads once an hour. */
     LEGACY;
 
+    @API(status = API.Status.INTERNAL)
     public PeerLimits limits() {
         PeerLimits usual = PeerLimits.DEFAULT;
         return switch (this) {
