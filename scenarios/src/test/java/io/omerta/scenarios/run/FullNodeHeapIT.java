@@ -10,15 +10,35 @@ import io.omerta.scenarios.run.model.ScenarioModel;
 import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import io.omerta.sim.stats.Observation;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The heap that simulated full nodes retain. */
 @Isolated
 class FullNodeHeapIT {
-    private record Cost(double heapBytes, Map<String, Double> metrics) {}
+    private record Cost(double heapBytes, String histogram, Map<String, Double> metrics) {
+        long instances(String type) {
+            Matcher row = Pattern.compile("(\\d+) +\\d+ +io\\.omerta\\S*\\." + Pattern.quote(type) + "\\s")
+                    .matcher(histogram);
+            assertTrue(row.find(), "no instance of " + type);
+            return Long.parseLong(row.group(1));
+        }
+    }
+
+    private static String histogram() throws Exception {
+        return (String) ManagementFactory.getPlatformMBeanServer()
+                .invoke(
+                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                        "gcClassHistogram",
+                        new Object[] {null},
+                        new String[] {String[].class.getName()});
+    }
 
     private static long liveBytes() {
         for (int i = 0; i < 4; i++) { // the serial collector compacts fully only every fourth time
@@ -34,6 +54,7 @@ class FullNodeHeapIT {
         model.run();
         return new Cost(
                 (double) (liveBytes() - before),
+                histogram(),
                 model.model().observations().stream().collect(Collectors.toMap(Observation::name, Observation::value)));
     }
 
@@ -65,5 +86,35 @@ class FullNodeHeapIT {
                 "duration=25 min",
                 "workload={type: sessions, sessions: 100, interval: 1 s, amount: 1 cr, session_duration: 30 s}");
         assertEstimated(busy, run(busy));
+    }
+
+    private static Scenario trading(int days) {
+        return HeapEstimateTest.benchmark(
+                "network.nodes=2",
+                "network.overlay={type: complete}",
+                "duration=" + days + " d",
+                "workload={type: sessions, sessions: " + 48 * days + ", interval: 30 min, amount: 0.1 cr,"
+                        + " balance: 1000 cr, session_duration: 30 s, metered: {grace: 1 d}}");
+    }
+
+    @Test
+    void expiredSessionsAreFreedButStillCounted() throws Exception {
+        run(trading(1)); // fills static caches
+        Cost early = run(trading(3));
+        Cost late = run(trading(7));
+        double sessions = late.metrics.get("sessions.paid") - early.metrics.get("sessions.paid");
+
+        assertEquals(4 * 48, sessions, 20);
+        for (String type : List.of(
+                "Block", "Sales$Sale", "TrueLedger$Entry", "BoundedLosses$Judgement", "MeteringMarks$Metered")) {
+            long more = late.instances(type) - early.instances(type);
+            assertTrue(more < sessions / 10, more + " more of " + type);
+        }
+        for (String metric : List.of("sessions.served", "sessions.ended.done", "metering.ended", "books.compared")) {
+            assertEquals(sessions, late.metrics.get(metric) - early.metrics.get(metric), 3, metric);
+        }
+        // So short a run is still filling the statement cache and the bounded tables against replay.
+        double bytesEach = (late.heapBytes - early.heapBytes) / sessions;
+        assertTrue(bytesEach < 5_000, bytesEach + " bytes for each session");
     }
 }

@@ -60,9 +60,43 @@ final class MeteringMarks implements SessionListener {
         private boolean ended;
     }
 
+    /** The metrics of some sessions: {@code unpaid} and {@code ahead} are maxima in seconds, the rest are sums. */
+    private record Totals(
+            double unpaid, double ahead, double taken, long pauses, long pausesWhileThere, long ended, long unserved) {
+        static Totals of(Metered session) {
+            boolean bothHonest = session.honestProvider && session.honestConsumer;
+            boolean isPriced = session.rateMicros != 0;
+            double toSeconds = isPriced ? 3600.0 / session.rateMicros : 0;
+            // What is paid ahead in a session that goes on may still be served.
+            long aheadMicros = isPriced && session.honestConsumer && session.ended
+                    ? Math.max(0, session.signedMicros - session.servedMicros)
+                    : 0;
+            return new Totals(
+                    session.honestProvider ? (session.servedMicros - session.receivedMicros) * toSeconds : 0,
+                    aheadMicros * toSeconds,
+                    session.honestProvider ? 0 : (double) aheadMicros,
+                    bothHonest ? session.pauses : 0,
+                    bothHonest ? session.pausesWhileThere : 0,
+                    isPriced && session.began && session.ended ? 1 : 0,
+                    session.isAskedHonestly && !session.began ? 1 : 0);
+        }
+
+        Totals plus(Totals other) {
+            return new Totals(
+                    Math.max(unpaid, other.unpaid),
+                    Math.max(ahead, other.ahead),
+                    taken + other.taken,
+                    pauses + other.pauses,
+                    pausesWhileThere + other.pausesWhileThere,
+                    ended + other.ended,
+                    unserved + other.unserved);
+        }
+    }
+
     private final IntPredicate honest;
     private final IntPredicate serves;
     private final Map<Hash, Metered> sessions = new TreeMap<>();
+    private Totals retired = new Totals(0, 0, 0, 0, 0, 0, 0);
 
     private final DelayHistogram firstSeconds = new DelayHistogram();
 
@@ -150,50 +184,36 @@ final class MeteringMarks implements SessionListener {
     }
 
     List<Observation> observations() {
-        double unpaid = 0;
-        double ahead = 0;
-        double taken = 0;
-        long pauses = 0;
-        long pausesWhileThere = 0;
-        long ended = 0;
-        for (Metered session : sessions.values()) {
-            pausesWhileThere += session.honestProvider && session.honestConsumer ? session.pausesWhileThere : 0;
-            pauses += session.honestProvider && session.honestConsumer ? session.pauses : 0;
-            if (session.rateMicros == 0) {
-                continue;
-            }
-            ended += session.began && session.ended ? 1 : 0;
-            double toSeconds = 3600.0 / session.rateMicros;
-            if (session.honestProvider) {
-                unpaid = Math.max(unpaid, (session.servedMicros - session.receivedMicros) * toSeconds);
-            }
-            // What is paid ahead in a session that goes on may still be served.
-            if (session.honestConsumer && session.ended) {
-                ahead = Math.max(ahead, (session.signedMicros - session.servedMicros) * toSeconds);
-                taken += session.honestProvider ? 0 : Math.max(0, session.signedMicros - session.servedMicros);
-            }
-        }
-        long unserved = sessions.values().stream()
-                .filter(session -> session.isAskedHonestly && !session.began)
-                .count();
+        Totals all = sessions.values().stream().map(Totals::of).reduce(retired, Totals::plus);
         List<Observation> seen = new ArrayList<>();
-        seen.add(new Observation("metering.ended", "metered sessions that ended", "", ended));
+        seen.add(new Observation("metering.ended", "metered sessions that ended", "", all.ended));
         seen.add(new Observation(
                         "metering.first_second",
                         "median time from request to start of service",
                         "s",
                         firstSeconds.quantileNanos(0.5) / NANOS_PER_SECOND)
-                .ofFinished(firstSeconds.count(), firstSeconds.count() + unserved));
-        seen.add(new Observation("metering.pauses", "VM pauses between honest peers", "", pauses));
+                .ofFinished(firstSeconds.count(), firstSeconds.count() + all.unserved));
+        seen.add(new Observation("metering.pauses", "VM pauses between honest peers", "", all.pauses));
         seen.add(new Observation(
                 "metering.network_pauses",
                 "VM pauses caused by the network, with both honest peers online",
                 "",
-                pausesWhileThere));
-        seen.add(new Observation("metering.unpaid", "largest unpaid service by an honest provider", "s", unpaid));
-        seen.add(new Observation("metering.ahead", "largest overpayment by an honest consumer", "s", ahead));
+                all.pausesWhileThere));
+        seen.add(new Observation("metering.unpaid", "largest unpaid service by an honest provider", "s", all.unpaid));
+        seen.add(new Observation("metering.ahead", "largest overpayment by an honest consumer", "s", all.ahead));
         seen.add(new Observation(
-                "metering.taken", "paid by honest consumers to faulty providers for no service", "cr", taken / MICROS));
+                "metering.taken",
+                "paid by honest consumers to faulty providers for no service",
+                "cr",
+                all.taken / MICROS));
         return seen;
+    }
+
+    @Override
+    public void retire(Hash session) {
+        Metered last = sessions.remove(session);
+        if (last != null) {
+            retired = retired.plus(Totals.of(last));
+        }
     }
 }

@@ -58,7 +58,7 @@ final class SessionEndings implements SessionListener {
                 .map(reason -> Observation.count(
                         "sessions.ended." + reason.name().toLowerCase(Locale.ROOT),
                         "sessions that ended because " + reason.text,
-                        retired.getOrDefault(reason.name(), 0L)
+                        (double) retired.getOrDefault(reason.name(), 0L)
                                 + Collections.frequency(reasons.values(), reason.name())))
                 .toList();
     }

@@ -38,6 +38,7 @@ final class SessionMarks implements StepWatcher {
     private final Set<Hash> refused = new LinkedHashSet<>();
     private long failed;
     private final Set<Hash> served = new LinkedHashSet<>();
+    private long retired;
     private long released;
     private long attested;
     private long settled;
@@ -115,7 +116,7 @@ final class SessionMarks implements StepWatcher {
         return List.of(
                 count("sessions.begun", "sessions begun", begun),
                 count("sessions.locked", "locks made", locked),
-                count("sessions.served", "final locks that a provider serves under", served.size()),
+                count("sessions.served", "final locks that a provider serves under", retired + served.size()),
                 count("sessions.refused", "locks refused by a cabal", refused.size()),
                 count(
                         "sessions.contradicted",
@@ -137,5 +138,12 @@ final class SessionMarks implements StepWatcher {
 
     private static Observation count(String name, String label, long value) {
         return Observation.count(name, label, value);
+    }
+
+    @Override
+    public void retire(Hash session) {
+        if (!refused.contains(session) && served.remove(session)) {
+            retired++;
+        }
     }
 }

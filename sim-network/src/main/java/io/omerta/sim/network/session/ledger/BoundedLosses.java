@@ -72,12 +72,13 @@ final class BoundedLosses implements SessionCheck {
     /** Only once a payment is due to be confirmed. */
     @Override
     public boolean applies() {
-        return sales.all().anyMatch(sale -> updatedNanos >= sale.lastStepNanos + CONFIRMED_NANOS);
+        return sales.foldedCount() > 0
+                || sales.all().anyMatch(sale -> updatedNanos >= sale.lastStepNanos + CONFIRMED_NANOS);
     }
 
     @Override
     public String idle() {
-        return judged.isEmpty()
+        return judged.isEmpty() && sales.foldedCount() == 0
                 ? "no payment was judged: that takes 95 min after its session, or three stable hours after an outage;"
                         + " increase \"duration\""
                 : "";
@@ -97,6 +98,11 @@ final class BoundedLosses implements SessionCheck {
 
     void update(long nowNanos) {
         updatedNanos = nowNanos;
+        sales.foldIf(sale -> paidInFull.contains(sale) && truth.fold(sale.lock.id(), nowNanos))
+                .forEach(sale -> {
+                    judged.remove(sale);
+                    paidInFull.remove(sale);
+                });
         boolean isStable = connectivity.stableNanos() >= TrueLedger.SETTLED_NANOS;
         BitSet disputed = isStable ? truth.disputed() : new BitSet();
         for (Sale sale : sales.open()) {
@@ -173,6 +179,10 @@ final class BoundedLosses implements SessionCheck {
     public void ended(SessionBook book) {
         judged.keySet().removeIf(sale -> !nodes.isHonest(sale.provider));
         Map<Integer, Long> lost = new TreeMap<>();
+        findings.held(sales.foldedCount());
+        sales.foldedPairs()
+                .filter(pair -> !nodes.isHonest(pair.consumer()))
+                .forEach(pair -> lost.put(pair.provider(), 0L));
         judged.forEach((sale, judgement) -> {
             findings.expect(judgement.violation.isEmpty(), judgement.atNanos, judgement::violation);
             if (!nodes.isHonest(sale.lock.account())) {
@@ -197,7 +207,8 @@ final class BoundedLosses implements SessionCheck {
 
     List<Observation> observations() {
         return List.of(
-                Observation.count("books.compared", "sessions whose payment was judged", judged.size()),
+                Observation.count(
+                        "books.compared", "sessions whose payment was judged", judged.size() + sales.foldedCount()),
                 new Observation(
                         "books.unpaid",
                         "judged earnings that some honest ledger does not confirm",
@@ -206,5 +217,10 @@ final class BoundedLosses implements SessionCheck {
                                         .mapToLong(Judgement::missingMicros)
                                         .sum()
                                 / 1e6));
+    }
+
+    @Override
+    public void retire(Hash session) {
+        sales.retire(session);
     }
 }
