@@ -27,7 +27,8 @@ final class KeyReference {
 
     /** Describes the allowed values, and adds a section for each object among them. */
     private String values(String path, JsonNode schema) {
-        if (schema.has("properties")) {
+        // Untyped branches only say which keys go together; typed ones are the kinds of a union.
+        if (schema.has("properties") && !schema.path("oneOf").path(0).has("type")) {
             return object(path, schema);
         }
         Set<String> choices = new LinkedHashSet<>();
