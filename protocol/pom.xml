@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>protocol</artifactId>
-  <name>Omerta protocol machines</name>
+  <name>Omerta protocol</name>
   <description>Assembles a peer from both protocol versions; the built-in transactions.</description>
 
   <properties>

@@ -59,7 +59,6 @@ public final class ResultForms {
         return new ResultForm(
                 ItemType.LOCK_RESULT,
                 lock,
-                null,
                 only("status", "ACCEPTED"),
                 vote(escrow, "WITNESS_FINAL_VOTE", "decision_hash", only("vote", "ACCEPT")),
                 List.of(
@@ -98,7 +97,6 @@ public final class ResultForms {
         return new ResultForm(
                 ItemType.SETTLEMENT_RESULT,
                 struct(transaction, "Settlement"),
-                null,
                 new TreeMap<>(),
                 vote(transaction, "SETTLEMENT_SHARE", "settlement_hash", new TreeMap<>()),
                 List.of(),
@@ -110,7 +108,6 @@ public final class ResultForms {
         return new ResultForm(
                 ItemType.CHECK_RESULT,
                 struct(transaction, "CheckDecision"),
-                null,
                 new TreeMap<>(),
                 vote(transaction, "CHECK_SHARE", "decision_hash", new TreeMap<>()),
                 List.of(),

@@ -45,6 +45,18 @@ public record ResultForm(
     /** The field of a decision that names the lock. */
     static final String LOCK_HASH = "lock_hash";
 
+    /** Of a decision that names its witnesses itself. */
+    public ResultForm(
+            ItemType itemType,
+            TypeDescriptor.StructOf decision,
+            Map<String, Value> required,
+            Vote vote,
+            List<Party> parties,
+            List<String> slot,
+            Origin origin) {
+        this(itemType, decision, null, required, vote, parties, slot, origin);
+    }
+
     /**
      * What each witness signs.
      *

@@ -446,6 +446,7 @@ public record SessionsSpec(
     }
 
     /** Whether anything may read a chain below its head. The shipped transactions of protocol v2 only append. */
+    @API(status = API.Status.INTERNAL)
     public boolean readsOldBlocks() {
         return runsVersion(1)
                 || metered.gossip() != NodeGossip.STATEMENTS
