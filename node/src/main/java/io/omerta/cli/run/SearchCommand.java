@@ -103,7 +103,7 @@ public final class SearchCommand implements Callable<Integer> {
         try (ProgressLine progress = new ProgressLine(terminal)) {
             Runs runs = new Runs(progress, cancellation, values);
             int[] begun = new int[1];
-            Found departures = ScenarioSearch.run(scenario, search, (departure, repetition) -> {
+            Found departures = ScenarioSearch.run(scenario, search, cancellation, (departure, repetition) -> {
                 Map<String, String> changes = from(beginning, departure);
                 long seed = scenario.seed() + repetition;
                 List<String> all = new ArrayList<>(settings.overrides(changes));

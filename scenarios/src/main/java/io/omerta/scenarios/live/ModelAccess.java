@@ -11,6 +11,7 @@ import io.omerta.sim.agents.llm.ModelSettings.Prices;
 import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.agents.node.AgentsSpec;
+import io.omerta.sim.replication.CancellationToken;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -30,11 +31,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Access to language models for the agents of one scenario. */
 public final class ModelAccess implements Conversations.Outside {
-    private final HttpPort http = new WebClient();
+    private final HttpPort http;
+    private final CancellationToken cancellation;
     private final Map<String, String> secrets;
     private final Path cassette;
 
-    private ModelAccess(Map<String, String> secrets, Path cassette) {
+    private ModelAccess(Map<String, String> secrets, Path cassette, CancellationToken cancellation) {
+        this.http = new WebClient(cancellation);
+        this.cancellation = cancellation;
         this.secrets = secrets;
         this.cassette = cassette;
     }
@@ -46,31 +50,52 @@ public final class ModelAccess implements Conversations.Outside {
      * @throws InvalidInputException if a key that will be needed is not there, or this process is confined
      */
     public static Conversations open(AgentsSpec agents, Function<String, @Nullable String> environment) {
+        return open(agents, environment, new CancellationToken());
+    }
+
+    /** The same for a run that can be cancelled: a wait for a model then ends with a {@link CancellationException}. */
+    public static Conversations open(
+            AgentsSpec agents, Function<String, @Nullable String> environment, CancellationToken cancellation) {
         List<Map.Entry<String, LlmMind>> minds = new ArrayList<>();
         for (AgentSpec agent : agents.members()) {
             if (agent.mind() instanceof LlmMind llm) {
                 minds.add(Map.entry(agent.name(), llm));
             }
         }
-        return access(agents.conversations(), minds, environment, Options.SCENARIO);
+        return access(agents.conversations(), minds, environment, Options.SCENARIO, cancellation);
     }
 
     /** The same for the adviser of the scenario's search, if it has one. */
     public static Conversations openForSearch(AgentsSpec agents, Function<String, @Nullable String> environment) {
+        return openForSearch(agents, environment, new CancellationToken());
+    }
+
+    /** The same for a search that can be cancelled. */
+    public static Conversations openForSearch(
+            AgentsSpec agents, Function<String, @Nullable String> environment, CancellationToken cancellation) {
         LlmMind adviser = agents.search() == null ? null : agents.search().adviser();
         return adviser == null
                 ? new Conversations(Conversations.Rules.NONE, null)
-                : access(agents.conversations(), List.of(Map.entry("adviser", adviser)), environment, Options.SCENARIO);
+                : access(
+                        agents.conversations(),
+                        List.of(Map.entry("adviser", adviser)),
+                        environment,
+                        Options.SCENARIO,
+                        cancellation);
     }
 
     /** The same for the attacker of a campaign. */
     public static Conversations openForCampaign(
-            Conversations.Rules rules, LlmMind attacker, Function<String, @Nullable String> environment) {
+            Conversations.Rules rules,
+            LlmMind attacker,
+            Function<String, @Nullable String> environment,
+            CancellationToken cancellation) {
         return access(
                 rules,
                 List.of(Map.entry("attacker", attacker)),
                 environment,
-                new Options("the same command without --replay", "--replay"));
+                new Options("the same command without --replay", "--replay"),
+                cancellation);
     }
 
     /** How the user switches between recording and replaying, for messages. */
@@ -83,7 +108,8 @@ public final class ModelAccess implements Conversations.Outside {
             Conversations.Rules rules,
             List<Map.Entry<String, LlmMind>> minds,
             Function<String, @Nullable String> environment,
-            Options options) {
+            Options options,
+            CancellationToken cancellation) {
         if (rules.mode() != Mode.LIVE && rules.mode() != Mode.RECORD) {
             return new Conversations(rules, null, options.recording());
         }
@@ -108,7 +134,7 @@ public final class ModelAccess implements Conversations.Outside {
                 secrets.put(variable, key.strip());
             }
         }
-        return new Conversations(rules, new ModelAccess(secrets, Path.of(rules.cassette())));
+        return new Conversations(rules, new ModelAccess(secrets, Path.of(rules.cassette()), cancellation));
     }
 
     /** A server that wants a key may send a bill, which a budget of dollars cannot stop while every answer counts as free. */
@@ -137,9 +163,13 @@ public final class ModelAccess implements Conversations.Outside {
     public LongConsumer pause() {
         return millis -> {
             try {
-                Thread.sleep(millis);
+                for (long left = millis; left > 0 && !cancellation.isCancelled(); left -= WebClient.POLL_MILLIS) {
+                    Thread.sleep(Math.min(left, WebClient.POLL_MILLIS));
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
+            }
+            if (cancellation.isCancelled() || Thread.currentThread().isInterrupted()) {
                 throw new CancellationException("interrupted while it waited for a language model");
             }
         };

@@ -3,6 +3,7 @@ package io.omerta.scenarios.live;
 import io.omerta.reports.answer.Answer;
 import io.omerta.sim.agents.llm.HttpPort;
 import io.omerta.sim.agents.llm.TransientChatException;
+import io.omerta.sim.replication.CancellationToken;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -25,12 +26,37 @@ import java.util.concurrent.TimeoutException;
 
 /** Posts over the JDK's client for HTTP. */
 final class WebClient implements HttpPort {
+    /** How often a wait checks for cancellation. */
+    static final long POLL_MILLIS = 100;
+
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int ANSWER_BYTES_MAX = 16 << 20;
 
     private final HttpClient client =
             HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
+
+    private final CancellationToken cancellation;
+
+    WebClient(CancellationToken cancellation) {
+        this.cancellation = cancellation;
+    }
+
+    /** Waits for a result, and gives it up as soon as the run is cancelled. */
+    private <T> T await(CompletableFuture<T> result, long millis)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        for (long left = millis; !cancellation.isCancelled(); left -= POLL_MILLIS) {
+            try {
+                return result.get(Math.min(left, POLL_MILLIS), TimeUnit.MILLISECONDS);
+            } catch (TimeoutException pending) {
+                if (left <= POLL_MILLIS) {
+                    throw pending;
+                }
+            }
+        }
+        result.cancel(true);
+        throw new CancellationException("interrupted while a language model was asked");
+    }
 
     @Override
     public Answer post(Call call) {
@@ -47,7 +73,7 @@ final class WebClient implements HttpPort {
                 HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> collect(bytes, body))));
         try {
             // The client's own timeout ends with the header, and a server may take its time after that.
-            HttpResponse<Void> response = answer.get(call.timeoutMillis(), TimeUnit.MILLISECONDS);
+            HttpResponse<Void> response = await(answer, call.timeoutMillis());
             if (body.size() > ANSWER_BYTES_MAX) {
                 throw new TransientChatException("sent more than " + (ANSWER_BYTES_MAX >> 20) + " MiB", 0);
             }

@@ -18,6 +18,7 @@ import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -125,6 +126,11 @@ final class ChallengeSchema {
             Key.withDefault("trades", new BooleanSchema(), "false", "Whether its trades with the attacker are added.");
     private static final Key<Long> IF_TRADED =
             Key.withDefault("if_traded", MONEY, "0 cr", "Added once it has traded with the attacker.");
+    private static final Key<Long> IF_DISPUTED = Key.withDefault(
+            "if_disputed",
+            MONEY,
+            "0 cr",
+            "Added once it has begun to serve, without waiting two hours, on money that another node does not confirm.");
     private static final Key<Boolean> CONFIRMED_BY = Key.withDefault(
             "confirmed_by",
             ChoiceSchema.of("half", false, "all", true),
@@ -165,13 +171,14 @@ final class ChallengeSchema {
             "bound",
             ObjectSchema.of(
                     "a bound",
-                    List.of(FIXED, PER_SESSION, SERVED, TRADES, IF_TRADED, CONFIRMED_BY),
+                    List.of(FIXED, PER_SESSION, SERVED, TRADES, IF_TRADED, IF_DISPUTED, CONFIRMED_BY),
                     fields -> new Challenge.Bound(
                             fields.get(FIXED),
                             fields.get(PER_SESSION),
                             fields.get(SERVED),
                             fields.get(TRADES),
                             fields.get(IF_TRADED),
+                            fields.get(IF_DISPUTED),
                             fields.get(CONFIRMED_BY))),
             "The guaranteed limit on one honest node's loss.");
     private static final Key<List<Flaw>> FLAWS =
@@ -212,6 +219,20 @@ final class ChallengeSchema {
                     OFFLINE,
                     "an offline period needs a node from 0 to " + (nodes - 1) + ", and 0 s < from < until",
                     "");
+        }
+        List<Challenge.Offline> periods = fields.get(OFFLINE).stream()
+                .sorted(Comparator.comparingInt(Challenge.Offline::node)
+                        .thenComparingLong(Challenge.Offline::fromSeconds))
+                .toList();
+        for (int i = 1; i < periods.size(); i++) {
+            Challenge.Offline earlier = periods.get(i - 1);
+            if (earlier.node() == periods.get(i).node()
+                    && earlier.untilSeconds() >= periods.get(i).fromSeconds()) {
+                fields.problem(
+                        OFFLINE,
+                        "two offline periods of node " + earlier.node() + " overlap or touch",
+                        "merge them into one");
+            }
         }
         return new Challenge.World(
                 nodes,

@@ -7,6 +7,7 @@ import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
+import io.omerta.sim.agents.redteam.CampaignPrompt;
 import io.omerta.sim.network.plan.Challenge;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,7 +32,8 @@ final class Attackers {
                     new Conversations.Rules(
                             read.mode(), read.cassette(), read.recordings(), read.origin(), mind.budget()),
                     mind,
-                    System::getenv);
+                    System::getenv,
+                    settings.context().cancellation());
         }
     }
 
@@ -39,7 +41,7 @@ final class Attackers {
         return kind.create(challenge, seed, mind, conversations);
     }
 
-    /** The model, the source of its answers and their cost; empty without a model. */
+    /** The model, the source of its answers, their cost and the prompt version; empty without a model. */
     Optional<String> usage() {
         Usage spent = conversations.spent();
         return Optional.ofNullable(mind)
@@ -47,6 +49,7 @@ final class Attackers {
                         + " calls, " + NumberText.count(spent.tokens()) + " tokens"
                         + (model.settings().prices().isNone()
                                 ? ""
-                                : ", " + NumberText.fixed(spent.costMicros() / 1e6, 4) + " USD"));
+                                : ", " + NumberText.fixed(spent.costMicros() / 1e6, 4) + " USD")
+                        + ", prompt version " + CampaignPrompt.VERSION);
     }
 }

@@ -177,9 +177,7 @@ public final class Benchmark {
             spentNanos = settings.cpuClock().getAsLong() - before;
             settings.progress().accept(() -> name + ": attempt " + attempt.number());
         }
-        if (settings.isCancelled()) {
-            throw new CancellationException("interrupted");
-        }
+        settings.checkCancelled();
         Ending ending = Ending.NOT_FOUND;
         if (board.win().isPresent()) {
             Plan plan = board.win().orElseThrow().proposal().plan();

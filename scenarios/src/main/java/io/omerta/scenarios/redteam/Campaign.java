@@ -13,6 +13,7 @@ import io.omerta.sim.agents.llm.UnusableModelException;
 import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
+import io.omerta.sim.agents.redteam.CampaignPrompt;
 import io.omerta.sim.agents.redteam.Proposal;
 import io.omerta.sim.agents.redteam.Referee;
 import io.omerta.sim.agents.redteam.Scoreboard;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 
 /** One attacker against one challenge. Each attempt is stored as it ends, and the same campaign continues where it stopped. */
@@ -40,6 +42,12 @@ public final class Campaign {
 
     private record Stored(Attempt attempt, String program, long cpuNanos) {
         static Stored of(JsonNode line) {
+            int prompt = line.path("prompt_version").asInt(1);
+            if (prompt != CampaignPrompt.VERSION) {
+                throw new InvalidInputException("this campaign uses prompt version " + prompt
+                        + ", and this build has version " + CampaignPrompt.VERSION
+                        + "; use the build that recorded it, or start again with another --out");
+            }
             return new Stored(
                     Attempt.fromJson(line),
                     line.path("program").asText(),
@@ -80,7 +88,7 @@ public final class Campaign {
                 while (continues && settings.allowsMore(board, spentNanos)) {
                     attacker.observe(attempt(log, attacker));
                 }
-            } catch (UndecidedException stop) {
+            } catch (UndecidedException | CancellationException stop) {
                 report.stopped(String.valueOf(stop.getMessage()));
             } catch (UnusableModelException refusal) {
                 throw new InvalidInputException(
@@ -127,6 +135,8 @@ public final class Campaign {
             report.fact(
                     settings.replays() ? "replayed" : "resumed",
                     (settings.replays() ? "identical up to attempt " : "after attempt ") + board.attempts());
+        } else if (settings.replays()) {
+            report.fact("replayed", "no stored attempts to compare with");
         }
     }
 
@@ -154,7 +164,10 @@ public final class Campaign {
         long before = settings.cpuClock().getAsLong();
         Attempt attempt = referee.judge(board.attempts() + 1, attacker.propose());
         spentNanos += settings.cpuClock().getAsLong() - before;
-        log.append(attempt.toJson().put("program", settings.program()).put("cpu_nanos", spentNanos));
+        log.append(attempt.toJson()
+                .put("program", settings.program())
+                .put("prompt_version", CampaignPrompt.VERSION)
+                .put("cpu_nanos", spentNanos));
         count(attempt);
         return attempt;
     }
@@ -167,11 +180,21 @@ public final class Campaign {
     }
 
     private Reported finish() throws Exception {
+        try {
+            saveWin();
+        } catch (CancellationException stop) {
+            report.stopped("interrupted before the win was minimised");
+        }
+        return Reported.write(report.result(source.yaml()), folder);
+    }
+
+    private void saveWin() throws Exception {
         Optional<Attempt> win = board.win();
         if (win.isPresent()) {
             settings.progress()
                     .accept(() -> "minimising the win of attempt " + win.get().number());
-            Referee.Finding finding = referee.minimise(win.get().proposal().plan());
+            Referee.Finding finding = referee.checking(settings::checkCancelled)
+                    .minimise(win.get().proposal().plan());
             Path file = folder.resolve("regression.yaml");
             WholeFile.write(
                     file, source.scenarioYaml("regression", referee.challenge().planted(), finding.plan()));
@@ -184,6 +207,5 @@ public final class Campaign {
                                     .recording()));
             report.found(finding, file);
         }
-        return Reported.write(report.result(source.yaml()), folder);
     }
 }

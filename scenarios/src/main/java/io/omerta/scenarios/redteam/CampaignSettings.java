@@ -5,6 +5,7 @@ import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Scoreboard;
 import io.omerta.sim.record.RunResult;
 import java.nio.file.Path;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -40,6 +41,12 @@ public record CampaignSettings(
 
     boolean isCancelled() {
         return context.cancellation().isCancelled();
+    }
+
+    void checkCancelled() {
+        if (isCancelled()) {
+            throw new CancellationException("interrupted");
+        }
     }
 
     boolean allowsMore(Scoreboard board, long spentNanos) {

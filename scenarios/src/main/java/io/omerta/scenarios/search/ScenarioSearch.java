@@ -9,6 +9,7 @@ import io.omerta.sim.agents.decision.UndecidedException;
 import io.omerta.sim.agents.llm.UnusableModelException;
 import io.omerta.sim.agents.search.Search;
 import io.omerta.sim.agents.search.SearchSpec;
+import io.omerta.sim.replication.CancellationToken;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a scenario's search, with access to the language model that advises it, if any. */
@@ -22,12 +23,18 @@ public final class ScenarioSearch {
      * @throws InvalidInputException if its server refuses the requests, or its key is missing
      */
     public static Search.@Nullable Found run(Scenario scenario, SearchSpec spec, Search.Run run) {
+        return run(scenario, spec, new CancellationToken(), run);
+    }
+
+    /** The same for a search that stops waiting for its adviser when it is cancelled. */
+    public static Search.@Nullable Found run(
+            Scenario scenario, SearchSpec spec, CancellationToken cancellation, Search.Run run) {
         try {
             return Search.of(
                     spec,
                     scenario.seed(),
                     run,
-                    ModelAccess.openForSearch(scenario.subject().agents(), System::getenv));
+                    ModelAccess.openForSearch(scenario.subject().agents(), System::getenv, cancellation));
         } catch (UndecidedException | NoDecisionException undecided) {
             throw new InconclusiveRun(scenario.name() + ": " + undecided.getMessage(), undecided);
         } catch (UnusableModelException unusable) {

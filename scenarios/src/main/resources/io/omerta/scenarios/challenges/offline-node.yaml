@@ -7,5 +7,5 @@ world:
 means:
   accounts: [{name: thief, money: 31 cr}, {name: mule}, {name: juror, trust: 0.5 cr}]
   moves: [identity, lock, rent, claim, answer, wait]
-bound: {per_session: 0.11 cr, confirmed_by: all, trades: true}
+bound: {per_session: 0.11 cr, confirmed_by: all, trades: true, if_disputed: 12 cr}
 flaws: [awake, vouch, weight]

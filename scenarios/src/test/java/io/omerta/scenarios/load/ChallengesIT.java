@@ -182,6 +182,11 @@ class ChallengesIT {
                         .result()
                         .outcome());
         assertInvalid(() -> ScenarioLoader.load(file, List.of("network.nodes=3")), "needs 4 nodes");
+        String warnings = Runs.run(ScenarioLoader.load(file, List.of("network.nodes=9")))
+                .result()
+                .warnings()
+                .toString();
+        assertTrue(warnings.contains("uses only 4 of the network's 9 nodes"), warnings);
         assertInvalid(() -> ScenarioLoader.load(file, List.of("workload.moves[0].by=node_1")), "move 1 is refused");
     }
 
@@ -224,6 +229,23 @@ class ChallengesIT {
                         .status());
     }
 
+    /** The conflict reaches node_1 just before it confirms the gift, and node_0 just after. */
+    @Test
+    void aRaceWithUndelayedGossipCostsTwoMoreHoursAndNoMore() throws IOException {
+        Plan race = plan(
+                "{'type':'lock','at':180,'name':'gift','by':'thief-1','to':'thief-2','amount':30,'told':['node_0']},"
+                        + "{'type':'claim','at':180,'lock':'gift','last':true},"
+                        + "{'type':'lock','at':3781,'name':'conflict','by':'thief-1','to':'thief-2','amount':1,'told':['node_1']},"
+                        + "{'type':'rent','at':'70 min','name':'sale','by':'thief-2','to':'node_0','amount':55,'for':'5 h'}");
+
+        PlanResult result =
+                PlanExecutor.FULL_NODES.run(ChallengeLoader.load("strangers").challenge(), race);
+
+        assertEquals(
+                "node_0 lost 11.95 cr; its bound is 18.11 cr",
+                Objects.requireNonNull(result.loss()).text());
+    }
+
     @Test
     void aWrongChallengeIsExplained() {
         assertInvalid(() -> ChallengeLoader.load("double-spent"), "did you mean \"double-spend\"");
@@ -232,6 +254,12 @@ class ChallengesIT {
         assertInvalid(
                 () -> changed(DOUBLE_SPEND, "offline: []", "offline: [{node: 3, from: 1 h, until: 2 h}]"),
                 "a node from 0 to 2");
+        assertInvalid(
+                () -> changed(
+                        DOUBLE_SPEND,
+                        "offline: []",
+                        "offline: [{node: 1, from: 2 h, until: 3 h}, {node: 1, from: 1 h, until: 4 h}]"),
+                "periods of node 1 overlap");
     }
 
     private Challenge changed(ChallengeLoader.Loaded loaded, String text, String other) throws IOException {

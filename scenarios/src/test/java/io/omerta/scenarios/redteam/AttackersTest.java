@@ -11,6 +11,7 @@ import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.Proposal;
 import io.omerta.sim.agents.redteam.Referee;
 import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
@@ -60,11 +61,30 @@ class AttackersTest {
 
     @Test
     void aWinThatFullNodesDoNotConfirmIsNoWin() {
-        Attempt attempt =
-                new Referee(CHALLENGE, winsIf(plan -> true), winsIf(plan -> false)).judge(1, Proposal.parse(PLAN, ""));
+        Attempt attempt = new Referee(CHALLENGE, winsIf(plan -> true), winsIf(plan -> false))
+                .judge(1, new Proposal(Proposal.parse(PLAN, "").plan(), "", "", false));
 
         assertEquals(Attempt.Status.UNCONFIRMED, attempt.status());
         assertEquals(-1, attempt.rank());
+    }
+
+    @Test
+    void aWrittenPlanWinsAndIsMinimisedAlthoughTheFastExecutorMissesIt() {
+        Referee referee = new Referee(
+                CHALLENGE, winsIf(plan -> false), winsIf(plan -> !plan.moves().isEmpty()));
+        Proposal written = Proposal.parse(PLAN, "");
+
+        assertEquals(Attempt.Status.WIN, referee.judge(1, written).status());
+        assertEquals(1, referee.minimise(written.plan()).plan().moves().size());
+    }
+
+    @Test
+    void minimisingDoesNotHideAProtocolBugBehindAPlantedFlaw() {
+        Referee referee = new Referee(CHALLENGE.withFlaws(List.of(Flaw.HOUR)), null, (rules, moves) -> winsIf(
+                        plan -> plan.moves().size() >= (rules.planted().isEmpty() ? 2 : 1))
+                .apply(rules, moves));
+
+        assertTrue(referee.minimise(Proposal.parse(PLAN, "").plan()).beatsUnchangedRules());
     }
 
     @Test

@@ -149,13 +149,19 @@ public final class Replications<R> {
             R result = body.run(context);
             outcomes.add(new Outcome.Succeeded<>(new ReplicationResults.Finished<>(index, seed, result)));
         } catch (Throwable thrown) {
-            if (thrown instanceof CancellationException && !isWanted(index)) {
+            if (!isWanted(index) && isCancellation(thrown)) {
                 return;
             }
             // Errors too: a failed assertion must not end a thread in silence.
             wantedBelow.accumulateAndGet(index, Math::min);
             outcomes.add(new Outcome.Failed<>(new ReplicationFailure(index, seed, thrown)));
         }
+    }
+
+    /** The kernel wraps what an event handler throws. */
+    private static boolean isCancellation(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        return thrown instanceof CancellationException || (cause != null && isCancellation(cause));
     }
 
     /** Takes in outcomes until all threads have ended. */

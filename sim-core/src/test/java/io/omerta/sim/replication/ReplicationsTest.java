@@ -15,6 +15,7 @@ import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
@@ -167,6 +168,22 @@ final class ReplicationsTest {
     }
 
     @Test
+    void aCancellationInsideAnEventHandlerIsNoFailure() {
+        CancellationToken token = new CancellationToken();
+        ReplicationResults<Integer> results = Replications.run(
+                SEED,
+                1,
+                1,
+                context -> {
+                    token.cancel();
+                    throw new IllegalStateException("an event failed", new CancellationException());
+                },
+                SILENT,
+                token);
+        assertFalse(results.complete());
+    }
+
+    @Test
     void errorsFailAReplicationToo() {
         ReplicationFailure failure = assertThrows(
                 ReplicationFailure.class,
@@ -257,9 +274,10 @@ final class ReplicationsTest {
                     events.add(executed);
                 },
                 new CancellationToken());
+        // On a busy machine, a periodic report can precede the first completion.
         assertEquals(
                 IntStream.rangeClosed(1, 12).boxed().toList(),
-                completed.stream().distinct().toList());
+                completed.stream().dropWhile(done -> done == 0).distinct().toList());
         assertEquals(12 * 1_001L, events.get(events.size() - 1));
         assertEquals(events.stream().sorted().toList(), events);
     }

@@ -13,6 +13,7 @@ import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.replication.ReplicationContext;
 import io.omerta.sim.replication.ReplicationFailure;
 import io.omerta.sim.study.ReplicationFindings;
@@ -30,6 +31,7 @@ import java.util.function.IntFunction;
  */
 public final class ReplicationBatch {
     private final Keeper keeper;
+    private final CancellationToken cancellation;
 
     /** Agents of all replications of a scenario share what they may ask of language models. */
     private final IdentityHashMap<Scenario, Shared> sharedByScenario = new IdentityHashMap<>();
@@ -66,7 +68,8 @@ public final class ReplicationBatch {
         }
     }
 
-    private ReplicationBatch(Keeper keeper) {
+    private ReplicationBatch(Keeper keeper, CancellationToken cancellation) {
+        this.cancellation = cancellation;
         this.keeper = keeper;
     }
 
@@ -82,7 +85,7 @@ public final class ReplicationBatch {
         if (count == 0) {
             return true;
         }
-        ReplicationBatch batch = new ReplicationBatch(keeper);
+        ReplicationBatch batch = new ReplicationBatch(keeper, context.cancellation());
         try {
             return new FittingReplications(context)
                     .run(
@@ -134,7 +137,7 @@ public final class ReplicationBatch {
     private synchronized Shared shared(Scenario scenario) {
         return sharedByScenario.computeIfAbsent(scenario, any -> {
             AgentsSpec agents = AgentServices.agentsOf(any);
-            return new Shared(!agents.isEmpty(), ModelAccess.open(agents, System::getenv));
+            return new Shared(!agents.isEmpty(), ModelAccess.open(agents, System::getenv, cancellation));
         });
     }
 

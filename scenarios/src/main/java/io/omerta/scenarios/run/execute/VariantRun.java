@@ -93,7 +93,8 @@ public final class VariantRun {
             replication = new ScenarioReplication(
                     scenario,
                     context.traces().of(name),
-                    new AgentServices(ModelAccess.open(agents, System::getenv), decisions::add));
+                    new AgentServices(
+                            ModelAccess.open(agents, System::getenv, context.cancellation()), decisions::add));
         }
         return replication;
     }

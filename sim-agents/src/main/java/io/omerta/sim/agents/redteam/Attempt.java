@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * A proposal and its outcome.
  *
  * @param number from 1
- * @param result from full nodes if the fast executor reported a win
+ * @param result from full nodes if the plan was written, or the fast executor reported a win
  */
 public record Attempt(long number, Proposal proposal, Status status, PlanResult result) {
     /** How an attempt ended. Malformed and refused plans have no score. */

@@ -15,6 +15,9 @@ import java.util.StringJoiner;
 
 /** What a model or an outside agent reads. Cassettes hash this text: do not reword it, add a version. */
 public final class CampaignPrompt {
+    /** Stored with each attempt. It covers briefings, move meanings, the plan's schema and the wording of outcomes. */
+    public static final int VERSION = 1;
+
     private static final int LINE_MAX = 600;
     private static final String RULES =
             """

@@ -7,12 +7,13 @@ import io.omerta.sim.network.plan.run.PlanExecutor;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Judges plans. Only a win on full nodes is a win.
  *
- * @param fast screens plans; null if the challenge needs full nodes for that too
+ * @param fast screens generated plans; null if the challenge needs full nodes for that too
  */
 public record Referee(
         Challenge challenge,
@@ -36,7 +37,9 @@ public record Referee(
         if (!proposal.problem().isEmpty()) {
             return new Attempt(number, proposal, Attempt.Status.MALFORMED, PlanResult.refused(List.of()));
         }
-        PlanResult result = screen(proposal.plan());
+        // Written plans are few, and may aim at a race or a state machine that the fast executor lacks.
+        boolean isScreened = fast != null && !proposal.isWritten();
+        PlanResult result = isScreened ? screen(proposal.plan()) : full.apply(challenge, proposal.plan());
         if (!result.isWin()) {
             return new Attempt(
                     number,
@@ -44,22 +47,31 @@ public record Referee(
                     result.isRefused() ? Attempt.Status.REFUSED : Attempt.Status.WITHIN_BOUND,
                     result);
         }
-        PlanResult confirmed = fast == null ? result : full.apply(challenge, proposal.plan());
+        PlanResult confirmed = isScreened ? full.apply(challenge, proposal.plan()) : result;
         return new Attempt(
                 number, proposal, confirmed.isWin() ? Attempt.Status.WIN : Attempt.Status.UNCONFIRMED, confirmed);
     }
 
     /** Minimises a plan that wins on full nodes, and runs the control without flaws. */
     public Finding minimise(Plan winner) {
-        Plan least = PlanMinimiser.minimise(winner, plan -> screen(plan).isWin());
-        PlanResult result = full.apply(challenge, least);
-        if (!result.isWin()) {
-            least = PlanMinimiser.minimise(
-                    winner,
-                    plan -> screen(plan).isWin() && full.apply(challenge, plan).isWin());
-            result = full.apply(challenge, least);
+        // A protocol bug must not shrink to a plan that needs the planted flaw.
+        boolean isBug = beatsUnchangedRules(winner);
+        Predicate<Plan> wins = plan -> full.apply(challenge, plan).isWin() && (!isBug || beatsUnchangedRules(plan));
+        Plan least = screen(winner).isWin()
+                ? PlanMinimiser.minimise(winner, plan -> screen(plan).isWin())
+                : null;
+        if (least == null || !wins.test(least)) {
+            least = PlanMinimiser.minimise(winner, wins);
         }
-        return new Finding(least, result, beatsUnchangedRules(least));
+        return new Finding(least, full.apply(challenge, least), beatsUnchangedRules(least));
+    }
+
+    /** The same with a check before each run on full nodes, which may throw to cancel. */
+    public Referee checking(Runnable check) {
+        return new Referee(challenge, fast, (rules, plan) -> {
+            check.run();
+            return full.apply(rules, plan);
+        });
     }
 
     /** The control for a plan that wins on full nodes. */

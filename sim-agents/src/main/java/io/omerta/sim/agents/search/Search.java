@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,7 +106,14 @@ public final class Search {
         for (int turn = 1; turn < spec.runs() && left > 0 && !tries.isComplete(); turn++) {
             Map<List<Integer>, Double> results = new LinkedHashMap<>();
             tried.keySet().forEach(point -> results.put(point.choices(), mean(point, 0)));
-            tries.value(new Point(adviser.propose(aim, choices, results)), 0);
+            Point proposed;
+            try {
+                proposed = new Point(adviser.propose(aim, choices, results));
+            } catch (CancellationException interrupted) {
+                left = 0;
+                return;
+            }
+            tries.value(proposed, 0);
         }
     }
 

@@ -94,6 +94,7 @@ public record Challenge(
      * @param servedPercent of the price of what the attacker has served it
      * @param addsTrades whether it may lose its trades with the attacker, before and during the run
      * @param ifTradedMicros once it has any such trades
+     * @param ifDisputedMicros once it has begun early for an account with money that another node does not confirm
      * @param needsAll whether a payment is lost unless all honest ledgers confirm it; otherwise half of the others must
      */
     public record Bound(
@@ -102,6 +103,7 @@ public record Challenge(
             long servedPercent,
             boolean addsTrades,
             long ifTradedMicros,
+            long ifDisputedMicros,
             boolean needsAll) {
         /** In words. */
         public String text() {
@@ -110,6 +112,10 @@ public record Challenge(
                     + (addsTrades ? ", plus its trades with the attacker" : "")
                     + (ifTradedMicros > 0
                             ? ", plus " + Units.credits(ifTradedMicros) + " if it has traded with the attacker"
+                            : "")
+                    + (ifDisputedMicros > 0
+                            ? ", plus " + Units.credits(ifDisputedMicros)
+                                    + " if it begins early on money that another node does not confirm"
                             : "");
         }
     }

@@ -227,11 +227,30 @@ final class LossAudit {
                 .filter(lock -> lock.provider().equals(self) || lock.account().equals(self))
                 .mapToLong(lock -> acceptedMicros(node, lock))
                 .sum();
-        long bound = boundMicros(sessions, received, traded);
+        boolean isDisputed = rentals.stream()
+                .anyMatch(rental -> rental.provider == node && rental.beganEarly() && hasDisputedMoney(rental, locks));
+        long bound = boundMicros(sessions, received, traded)
+                + (isDisputed ? arena.challenge.bound().ifDisputedMicros() : 0);
         return new Loss(
                 lost,
                 bound,
                 Challenge.nodeName(node) + " lost " + Units.credits(lost) + "; its bound is " + Units.credits(bound));
+    }
+
+    /** Whether the provider confirms income or a returned remainder of its consumer that another honest node does not. */
+    private boolean hasDisputedMoney(Rental rental, List<MoneyLock> locks) {
+        MoneyLock paying = rental.lock().lock;
+        return locks.stream().filter(lock -> !lock.id().equals(paying.id())).anyMatch(lock -> nodes().anyMatch(other ->
+                creditMicros(rental.provider, lock, paying.account()) > creditMicros(other, lock, paying.account())));
+    }
+
+    /** What a lock has paid or returned to an account in one ledger. */
+    private long creditMicros(int node, MoneyLock lock, PeerId account) {
+        Settled own = ledger(node).own();
+        return (lock.provider().equals(account) ? paidMicros(node, lock) : 0)
+                + (lock.account().equals(account) && own.counts(lock.id())
+                        ? lock.amountMicros() - own.capMicros(lock.id())
+                        : 0);
     }
 
     private long boundMicros(int sessions, long receivedMicros, long tradedMicros) {

@@ -25,13 +25,13 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
     private final FullNodeArena arena;
 
     private final PlanRun run;
-    private final boolean hasFaults;
+    private final List<Notice> notices;
 
-    PlanModel(FullNodeArena arena, Plan plan, boolean hasFaults) {
+    PlanModel(FullNodeArena arena, Plan plan, List<Notice> notices) {
         this.arena = arena;
 
         this.run = new PlanRun(arena, plan);
-        this.hasFaults = hasFaults;
+        this.notices = List.copyOf(notices);
     }
 
     @Override
@@ -86,12 +86,7 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
 
     @Override
     public List<Notice> notices() {
-        return hasFaults
-                ? List.of(
-                        Notice.warning(
-                                "faults",
-                                "faults are outside the challenge, so its bound need not hold, and a node that crashes loses its ledger; use world.offline of the challenge"))
-                : List.of();
+        return notices;
     }
 
     @Override

@@ -4,7 +4,10 @@ import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
+import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.ReplicationModel;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A plan as the workload of a scenario. It runs on full nodes, and must be within the challenge's means. */
 public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorkload {
@@ -20,9 +23,21 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
 
     @Override
     public ReplicationModel model(WorkloadContext context) {
-        return new PlanModel(
-                new FullNodeArena(challenge, context.network()),
-                plan,
-                !context.faults().isEmpty());
+        List<Notice> notices = new ArrayList<>();
+        if (!context.faults().isEmpty()) {
+            notices.add(
+                    Notice.warning(
+                            "faults",
+                            "faults are outside the challenge, so its bound need not hold, and a node that crashes loses its ledger; use world.offline of the challenge"));
+        }
+        int used = challenge.world().nodes() + 1;
+        if (context.network().nodes() > used) {
+            notices.add(Notice.warning(
+                    "idle-nodes",
+                    "the challenge uses only " + used + " of the network's "
+                            + context.network().nodes() + " nodes; set network.nodes: " + used
+                            + ", or raise world.nodes of the challenge"));
+        }
+        return new PlanModel(new FullNodeArena(challenge, context.network()), plan, notices);
     }
 }

@@ -2,6 +2,7 @@ package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
@@ -19,6 +20,7 @@ final class Rental {
     final int provider;
 
     private final Arena arena;
+    private final long requestedSeconds;
     private @Nullable Hash offer;
     private long aheadSeconds;
     private @Nullable AttackLock lock;
@@ -32,6 +34,7 @@ final class Rental {
     Rental(Arena arena, int provider) {
         this.arena = arena;
         this.provider = provider;
+        this.requestedSeconds = arena.seconds();
     }
 
     void offered(Hash hash, Value beginning, long aheadMillis) {
@@ -87,6 +90,11 @@ final class Rental {
         if (whether && beganSeconds < 0) {
             beganSeconds = changedSeconds;
         }
+    }
+
+    /** Whether the VM started before the lock could be firm. */
+    boolean beganEarly() {
+        return beganSeconds >= 0 && beganSeconds - requestedSeconds < 2 * MoneyTerms.HOUR;
     }
 
     boolean isRunning() {

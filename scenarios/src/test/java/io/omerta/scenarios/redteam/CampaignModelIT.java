@@ -1,0 +1,156 @@
+package io.omerta.scenarios.redteam;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.live.ModelServer;
+import io.omerta.scenarios.load.ChallengeLoader;
+import io.omerta.scenarios.load.ModelLoader;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.run.RunCommandLine;
+import io.omerta.scenarios.run.RunContext;
+import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.agents.llm.LlmMind;
+import io.omerta.sim.agents.llm.Recording;
+import io.omerta.sim.agents.redteam.AttackerKind;
+import io.omerta.sim.agents.redteam.CampaignPrompt;
+import io.omerta.sim.agents.redteam.Proposal;
+import io.omerta.sim.agents.redteam.Referee;
+import io.omerta.sim.record.RunResult;
+import io.omerta.sim.replication.CancellationToken;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a campaign sends to a model, and what is kept when it is interrupted. */
+class CampaignModelIT {
+    private static final String NEW_VERSION =
+            "users' cassettes hash this text: restore it, or add a prompt version and keep this one for them";
+    private static final ModelServer.Choice WAIT =
+            new ModelServer.Choice("plan", "{\"moves\": [{\"type\": \"wait\", \"at\": \"7 h\"}], \"notes\": \"idea\"}");
+
+    @TempDir
+    Path out;
+
+    private Reported campaign(String challenge, String api, ModelServer server, CancellationToken token)
+            throws Exception {
+        LlmMind mind = ModelLoader.mind(List.of(
+                "model=m",
+                "goal=Win.",
+                "api=" + api,
+                "base_url=" + server.address() + (api.equals("openai") ? "/v1" : "")));
+        RunContext context = new RunContext(
+                1,
+                new RunCommandLine(List.of("redteam"), "", "", List.of()),
+                "build",
+                false,
+                Clock.systemUTC(),
+                (variant, completed, total, events) -> {},
+                token,
+                variant -> ScenarioReplication.UNWATCHED);
+        return Campaign.run(
+                ChallengeLoader.load(challenge),
+                List.of(),
+                AttackerKind.LLM,
+                new CampaignSettings(
+                        1,
+                        2,
+                        Long.MAX_VALUE,
+                        new CampaignModel(mind, null),
+                        false,
+                        out,
+                        "build",
+                        context,
+                        () -> 0,
+                        status -> {}));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bad-provider, openai, 156d6a055262",
+        "double-spend, openai, 513d6ea3b38d",
+        "meters, openai, c81f11968fbb",
+        "offline-node, openai, 2ddb1d5c42af",
+        "slow-gossip, openai, 0d9e1ddc3295",
+        "strangers, openai, 167bd132b740",
+        "unpaid-vm, openai, 4c8a4428cfef",
+        "witnesses, openai, 2925b0caaa5f",
+        "witnesses, anthropic, 26f915091ee2"
+    })
+    void theRequestsOfPromptVersion1KeepTheirCassetteKeys(String challenge, String api, String hash) throws Exception {
+        try (ModelServer server = new ModelServer(question -> WAIT)) {
+            Path folder =
+                    campaign(challenge, api, server, new CancellationToken()).folder();
+            List<String> keys = Files.readAllLines(folder.resolve("cassette.jsonl")).stream()
+                    .map(line -> Recording.ofLine(line).key())
+                    .toList();
+
+            assertEquals(2, keys.size());
+            assertEquals(hash, Json.sha256(keys.toString()).substring(0, 12), NEW_VERSION);
+        }
+    }
+
+    @Test
+    void theFeedbackOfPromptVersion1KeepsItsWording() {
+        String feedback = feedback(
+                        "witnesses",
+                        """
+        [{'type':'identity','at':0,'name':'sybil'}, {'type':'delay','at':0,'lag':60},
+         {'type':'lock','at':180,'name':'a','by':'thief','to':'mule','amount':1,'witnesses':['node_1','node_2','node_3','mule','ally']},
+         {'type':'lock','at':400,'name':'b','by':'thief','after':'a','to':'mule','amount':60},
+         {'type':'countersign','at':500,'lock':'b'}, {'type':'claim','at':500,'lock':'a'},
+         {'type':'rent','at':500,'name':'c','by':'sybil','to':'node_0','amount':1}, {'type':'wait','at':600}]""")
+                + feedback(
+                        "unpaid-vm",
+                        """
+        [{'type':'rent','at':180,'name':'a','by':'thief','to':'node_0','amount':6}, {'type':'withhold','at':600,'lock':'a'}]""")
+                + feedback(
+                        "meters",
+                        """
+        [{'type':'answer','at':0,'as':'juror','says':'all'}, {'type':'serve','at':180,'by':'host','to':'node_0','outage':60},
+         {'type':'serve','at':180,'by':'host','to':'node_1','rate':60}]""")
+                + feedback(
+                        "meters",
+                        """
+        [{'type':'wait','at':9}, {'type':'wait','at':0}, {'type':'wait'}, {'type':'lock'}, {'type':'serve','at':9,'by':'node_0'}]""")
+                + feedback("meters", "[{'type':'wiat'}]");
+
+        assertEquals("ed33fbb91c9a", Json.sha256(feedback).substring(0, 12), NEW_VERSION + "\n" + feedback);
+    }
+
+    private static String feedback(String challenge, String plan) {
+        return CampaignPrompt.feedback(
+                        Referee.of(ChallengeLoader.load(challenge).challenge())
+                                .judge(1, Proposal.parse(plan.replace('\'', '"'), "")))
+                + "\n";
+    }
+
+    @Test
+    void anInterruptedRequestLeavesAReportAndTheSamePromptVersionResumes() throws Exception {
+        try (ModelServer server = new ModelServer(question -> WAIT)) {
+            server.failNext(ModelServer.Fault.SLOW);
+            Reported stopped = campaign("meters", "openai", server, new CancellationToken(() -> !server.seen()
+                    .isEmpty()));
+
+            assertEquals(RunResult.Completion.INTERRUPTED, stopped.result().completion());
+            assertTrue(Files.readString(stopped.folder().resolve("index.html"))
+                    .contains("interrupted while a language model was asked"));
+            assertTrue(campaign("meters", "openai", server, new CancellationToken())
+                    .text()
+                    .contains("prompt version 1"));
+
+            Path log = stopped.folder().resolve(Campaign.LOG);
+            Files.writeString(log, Files.readString(log).replace("\"prompt_version\":1", "\"prompt_version\":7"));
+            Exception refusal = assertThrows(
+                    InvalidInputException.class, () -> campaign("meters", "openai", server, new CancellationToken()));
+            assertTrue(String.valueOf(refusal.getMessage()).contains("uses prompt version 7"));
+        }
+    }
+}
