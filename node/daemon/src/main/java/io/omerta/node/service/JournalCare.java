@@ -5,6 +5,7 @@ import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ShrinkingJournal;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Keeps the journal of a node so short that the next start has memory for it. */
@@ -12,8 +13,8 @@ final class JournalCare implements ShrinkingJournal.Listener {
     /** Compacting takes some times as much memory as what is kept is long. */
     private static final int HEAP_PARTS = 8;
 
-    /** A journal of 2 GiB cannot be opened, and only a start drops expired statements from it. */
-    private static final long LONG_BYTES = 768L << 20;
+    /** More than the largest supported ledger needs. A longer journal is compacted whatever the configuration says. */
+    private static final long LONG_BYTES = 1_200L << 20;
 
     private final Supplier<LivePeer.Self> self;
     private final long bytesMax;
@@ -22,7 +23,7 @@ final class JournalCare implements ShrinkingJournal.Listener {
     /** @param self gives the peer with a verifier of its own each time, for use on another thread */
     JournalCare(Supplier<LivePeer.Self> self, long bytesMax, EventLog log) {
         this.self = self;
-        this.bytesMax = bytesMax;
+        this.bytesMax = Math.min(bytesMax, LONG_BYTES);
         this.log = log;
     }
 
@@ -62,12 +63,16 @@ final class JournalCare implements ShrinkingJournal.Listener {
     @Override
     public void shortened(long fromBytes, long toBytes) {
         log.info("journal compacted", "from bytes", "" + fromBytes, "to bytes", "" + toBytes);
-        if (toBytes > LONG_BYTES) {
-            log.warn(
-                    "the journal must stay below 2 GiB; restart the node soon to drop expired statements",
-                    "bytes",
-                    "" + toBytes);
-        }
+        warning(toBytes).ifPresent(log::warn);
+    }
+
+    /** Asks for a restart in time, because only a start drops expired statements. */
+    static Optional<String> warning(long journalBytes) {
+        return journalBytes <= LONG_BYTES
+                ? Optional.empty()
+                : Optional.of("the journal has " + (journalBytes >> 20) + " MiB, and the node stops at "
+                        + (ShrinkingJournal.FULL_BYTES >> 20)
+                        + " MiB; restart it before then to drop expired statements");
     }
 
     @Override

@@ -25,6 +25,7 @@ final class NodeWarnings {
         node.look(peer -> absentAnchors(peer, node)).ifPresent(warnings::add);
         node.look(peer -> missingWitnesses(peer, node)).ifPresent(warnings::add);
         node.look(LedgerCapacity::of).warning().ifPresent(warnings::add);
+        JournalCare.warning(node.journalBytes()).ifPresent(warnings::add);
         node.unconfined().ifPresent(warnings::add);
         new NodeSupply(node).warning().ifPresent(warnings::add);
         return warnings;

@@ -73,6 +73,7 @@ public final class RunningNode implements AutoCloseable {
     private final Optional<String> unconfined;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final Identity identity;
+    private final ShrinkingJournal journal;
     private final Beginning beginning;
     private final LivePeer peer;
     private final Succession succession;
@@ -102,8 +103,7 @@ public final class RunningNode implements AutoCloseable {
             }
             this.identity = folder.identity(start.passphrase(), new SecureRandom());
             LivePeer.Self self = PeerSetup.self(folder, identity, config);
-            ShrinkingJournal journal =
-                    new JournalCare(this::ownPeer, config.get(ConfigKey.JOURNAL_BYTES), log).begin(file);
+            this.journal = new JournalCare(this::ownPeer, config.get(ConfigKey.JOURNAL_BYTES), log).begin(file);
             this.office = opened(RentalServices.open(providing.setup(neighbours), book));
             opened(providing.watch(office, book, this::stop));
             book.onFirst(PeerRefusal.ANOTHER_SELF.label(), this::doubt);
@@ -232,6 +232,10 @@ public final class RunningNode implements AutoCloseable {
     /** A warning if VMs run unconfined here. */
     Optional<String> unconfined() {
         return unconfined;
+    }
+
+    long journalBytes() {
+        return journal.bytes();
     }
 
     Providing providing() {

@@ -54,6 +54,15 @@ public final class JournalException extends RuntimeException {
                 cause);
     }
 
+    static JournalException full(long bytes) {
+        return new JournalException(
+                "the journal has reached its limit at " + (bytes >> 20)
+                        + " MiB; start the node again, which drops expired statements",
+                -1,
+                true,
+                null);
+    }
+
     static JournalException statementsUnread(Path folder, IOException cause) {
         return new JournalException(
                 folder + ": cannot read a stored statement: " + cause.getMessage()

@@ -23,7 +23,11 @@ public final class ShrinkingJournal implements Journal {
         void failed(Throwable cause);
     }
 
+    /** Nothing is appended to a longer journal. The last batch must still end below 2 GiB, or no start could open and compact it. */
+    public static final long FULL_BYTES = 1_900L << 20;
+
     private final FileJournal file;
+    private final long fullBytes;
     private final long bytesMax;
     private final Function<FileJournal.Snapshot, List<byte[]>> shortening;
     private final Executor worker;
@@ -43,7 +47,18 @@ public final class ShrinkingJournal implements Journal {
             Function<FileJournal.Snapshot, List<byte[]>> shortening,
             Executor worker,
             Listener listener) {
+        this(file, bytesMax, FULL_BYTES, shortening, worker, listener);
+    }
+
+    ShrinkingJournal(
+            FileJournal file,
+            long bytesMax,
+            long fullBytes,
+            Function<FileJournal.Snapshot, List<byte[]>> shortening,
+            Executor worker,
+            Listener listener) {
         this.file = file;
+        this.fullBytes = fullBytes;
         this.bytesMax = bytesMax;
         this.shortening = shortening;
         this.worker = worker;
@@ -63,8 +78,12 @@ public final class ShrinkingJournal implements Journal {
         appendAll(List.of(entry));
     }
 
+    /** @throws JournalException if the journal is full */
     @Override
     public void appendAll(List<byte[]> entries) {
+        if (bytes > fullBytes) {
+            throw JournalException.full(bytes);
+        }
         file.appendAll(entries);
         if (shorter != null) {
             entries.forEach(entry -> since.add(entry.clone()));

@@ -20,6 +20,15 @@ class LedgerCapacityTest {
     }
 
     @Test
+    void aLongJournalAsksForARestartButTheLargestLedgerAloneDoesNot() {
+        assertEquals(Optional.empty(), JournalCare.warning(400_000L * 2_400));
+        assertEquals(
+                Optional.of(
+                        "the journal has 1300 MiB, and the node stops at 1900 MiB; restart it before then to drop expired statements"),
+                JournalCare.warning(1_300L << 20));
+    }
+
+    @Test
     void noHeapLiftsTheLimitOfTheJournal() {
         assertTrue(new LedgerCapacity(350_000, 20_000, 64L << 30)
                 .warning()

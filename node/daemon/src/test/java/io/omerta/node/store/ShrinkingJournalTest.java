@@ -2,6 +2,7 @@ package io.omerta.node.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -87,6 +88,26 @@ class ShrinkingJournalTest implements ShrinkingJournal.Listener {
                         .toList(),
                 numbers);
         assertTrue(shortenings > 5 && numbers.size() < ENTRIES / 4, shortenings + " times, to " + numbers.size());
+    }
+
+    @Test
+    void aFullJournalAsksForARestartAndKeepsItsEntries() throws IOException {
+        try (FileJournal file = open()) {
+            ShrinkingJournal journal =
+                    new ShrinkingJournal(file, 1_000, 2_500, FileJournal.Snapshot::entries, Runnable::run, this);
+            for (int i = 0; i < 3; i++) {
+                journal.append(new byte[1_000]);
+                journal.sync();
+            }
+
+            JournalException full = assertThrows(JournalException.class, () -> journal.append(new byte[1]));
+
+            assertTrue(full.isPassing(), "a service manager restarts the node");
+        }
+        try (FileJournal again = open()) {
+            assertFalse(again.isDoubtful());
+            assertEquals(3, again.readAll().size());
+        }
     }
 
     @Test
