@@ -29,6 +29,8 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings {
     private final Effects host;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>(0);
 
+    private boolean hasRunSessions;
+
     PeerTurn(PeerParts peer, long nowNanos, Effects host) {
         this.peer = peer;
         this.nowNanos = nowNanos;
@@ -36,6 +38,9 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings {
     }
 
     void settle() {
+        if (!hasRunSessions && waiting.isEmpty()) {
+            return;
+        }
         while (!waiting.isEmpty() || peer.results.hasFound() || !peer.unpublishedProofs.isEmpty()) {
             peer.results.takeFound().forEach(item -> publish(item));
             peer.unpublishedProofs.forEach(this::publish);
@@ -51,7 +56,16 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings {
     }
 
     Effects ofSessions() {
+        if (!hasRunSessions) {
+            hasRunSessions = true;
+            peer.versions.forEach(version -> version.beforeSessions(this));
+        }
         return new SessionEffects(host);
+    }
+
+    /** Most inputs reach no session, and so cannot extend the chain or produce a result. */
+    boolean hasRunSessions() {
+        return hasRunSessions;
     }
 
     @Override

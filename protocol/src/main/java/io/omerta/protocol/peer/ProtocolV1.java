@@ -94,12 +94,15 @@ public final class ProtocolV1 implements ProtocolVersion {
     }
 
     @Override
-    public void beforeInput(PeerTurn turn) {
+    public void beforeSessions(PeerTurn turn) {
         beacons.writeTo(entry -> turn.append(PeerJournal.Part.BEACONS, entry));
     }
 
     @Override
     public void afterInput(PeerTurn turn) {
+        if (!turn.hasRunSessions()) {
+            return;
+        }
         Chain own = turn.ownChain();
         if (observedHeight != own.height()) {
             observedHeight = own.height();

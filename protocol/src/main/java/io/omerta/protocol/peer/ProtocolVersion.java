@@ -19,7 +19,10 @@ interface ProtocolVersion {
         return programs;
     }
 
-    void beforeInput(PeerTurn turn);
+    default void beforeInput(PeerTurn turn) {}
+
+    /** An input is about to reach its first session. */
+    default void beforeSessions(PeerTurn turn) {}
 
     void afterInput(PeerTurn turn);
 
