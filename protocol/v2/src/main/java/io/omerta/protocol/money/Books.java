@@ -2,7 +2,6 @@ package io.omerta.protocol.money;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What one peer makes of the statements that it has heard, and when it heard them. What was known for an hour without a
@@ -466,20 +464,7 @@ public final class Books {
 
     /** Whether a lock counts, or may count as far as it is known: no lock up to it has a rival that is not settled. */
     public boolean isUncontested(Hash id) {
-        HeardLock lock = records.known(id);
-        if (lock == null || !lock.isWhole()) {
-            return false;
-        }
-        if (!records.account(lock.known().account()).mayHaveRivals) {
-            return true;
-        }
-        while (lock != null && !lock.afterHour.counts) {
-            if (!lock.afterHour.quiet && isFollowed(lock.known())) {
-                return false;
-            }
-            lock = lock.before;
-        }
-        return true;
+        return LockChains.isUncontested(records, id);
     }
 
     /**
@@ -487,38 +472,12 @@ public final class Books {
      * not heard until its rival came.
      */
     public boolean followsRivals(MoneyLock next) {
-        MoneyAccount account = records.accounts.get(next.account());
-        if (account == null || !account.mayHaveRivals || next.before() == null) {
-            return false;
-        }
-        for (HeardLock lock = records.known(next.before()); lock != null && lock.lock != null; lock = lock.before) {
-            if (isFollowed(lock.known())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private @Nullable HeardLock after(MoneyLock next) {
-        MoneyAccount account = records.accounts.get(next.account());
-        if (account != null && account.beginsWith(next)) {
-            return account.first;
-        }
-        HeardLock before = next.before() == null ? null : records.locks.get(next.before());
-        return before == null ? null : before.next;
+        return LockChains.followsRivals(records, next);
     }
 
     /** The last lock of an account that is known with all before it; of rivals the one that was heard first. */
     public Optional<MoneyLock> lastLock(PeerId name) {
-        MoneyAccount account = records.accounts.get(name);
-        if (account == null) {
-            return Optional.empty();
-        }
-        HeardLock last = account.afterHour.last;
-        for (HeardLock next = firstWhole(account.after(last)); next != null; next = firstWhole(next.next)) {
-            last = next;
-        }
-        return Optional.ofNullable(last).map(HeardLock::known);
+        return LockChains.lastLock(records, name);
     }
 
     /** The last lock of an account that counts by this peer's own hearing, also if it is forgotten since. */
@@ -556,29 +515,13 @@ public final class Books {
 
     /** Locks that have been heard and follow the same one as this. */
     public List<MoneyLock> rivals(MoneyLock lock) {
-        List<MoneyLock> rivals = new ArrayList<>();
-        for (HeardLock other = after(lock); other != null; other = other.rival) {
-            if (!other.id.equals(lock.id()) && other.known().account().equals(lock.account())) {
-                rivals.add(other.known());
-            }
-        }
-        return rivals;
+        return LockChains.rivals(records, lock);
     }
 
     /** Whether this peer was awake from an hour before it heard of a lock until now: it knows the money behind it. */
     public boolean hasMissedNothingSince(Hash id) {
         HeardLock lock = records.known(id);
         return lock != null && records.naps.isAwakeSince(lock.heardSeconds - MoneyTerms.HOUR);
-    }
-
-    private static @Nullable HeardLock firstWhole(@Nullable HeardLock rivals) {
-        HeardLock first = null;
-        for (HeardLock lock = rivals; lock != null; lock = lock.rival) {
-            if (lock.isWhole() && (first == null || lock.sinceSeconds <= first.sinceSeconds)) {
-                first = lock;
-            }
-        }
-        return first;
     }
 
     /**
