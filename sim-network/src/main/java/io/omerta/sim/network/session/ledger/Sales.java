@@ -12,6 +12,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.sim.network.session.check.SessionStep;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Iterator;
@@ -20,7 +21,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +32,9 @@ import java.util.stream.Stream;
 final class Sales {
     /** After a lock's deadline nothing changes for long, and a day later ledgers forget it. */
     private static final long FINAL_SECONDS = 20L * MoneyTerms.HOUR;
+
+    /** Acceptance is reported only for older sales, so until then one ledger that confirms nothing is the whole answer. */
+    private static final long YOUNG_NANOS = TimeUnit.HOURS.toNanos(12);
 
     static final class Sale {
         final int provider;
@@ -137,7 +143,12 @@ final class Sales {
         int[] members = IntStream.range(0, nodes.count())
                 .filter(node -> nodes.isHonest(node) && nodes.money(node).isPresent())
                 .toArray();
+        OptionalInt running = Arrays.stream(members).filter(online::get).findFirst();
         for (Sale sale : open) {
+            if (running.isPresent() && isYoungAndUnconfirmed(sale, running.getAsInt(), nowNanos)) {
+                sale.confirmedMicros = 0;
+                continue;
+            }
             long least = online.isEmpty() ? sale.confirmedMicros : sale.earnedMicros;
             sale.others = 0;
             sale.acceptedMicros = 0;
@@ -154,6 +165,10 @@ final class Sales {
             }
             sale.confirmedMicros = least;
         }
+    }
+
+    private boolean isYoungAndUnconfirmed(Sale sale, int node, long nowNanos) {
+        return nowNanos - sale.beganNanos < YOUNG_NANOS && !sale.confirming.get(node) && paidMicros(node, sale) == 0;
     }
 
     /** What one ledger confirms now. */
