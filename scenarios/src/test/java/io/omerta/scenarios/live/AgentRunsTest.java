@@ -138,7 +138,7 @@ class AgentRunsTest {
             List<String> warnings =
                     drawing("base_url: \"" + server.address() + "\"").result().warnings();
 
-            assertTrue(warnings.toString().contains("agent buyer gave nothing"), warnings::toString);
+            assertTrue(warnings.toString().contains("agent buyer returned no valid action"), warnings::toString);
         }
     }
 
