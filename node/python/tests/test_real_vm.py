@@ -34,6 +34,19 @@ def test_an_unknown_api_version_is_refused(node):
         ask(node._socket, "list", api=2)
 
 
+@pytest.mark.parametrize(
+    ("command", "fields", "message"),
+    [
+        ("request", {"micros_per_hour_max": "2 credits"}, "must be an integer"),
+        ("pool", {"micros_max": 0, "machine": {"micros_per_hour_max": "0,5"}}, "must be an integer"),
+        ("pool", {"micros_max": 0}, 'needs the object "machine"'),
+    ],
+)
+def test_a_malformed_request_is_refused(node, command, fields, message):
+    with pytest.raises(OmertaError, match=message):
+        ask(node._socket, command, **fields)
+
+
 def test_a_pool_checks_its_image_and_size_and_ends_with_its_connection(node):
     assert "small" in node.images()
     with pytest.raises(OmertaError, match="no image"):
@@ -56,13 +69,14 @@ def test_failures_and_timeouts_are_reported(vm):
     assert vm.run("sleep 500", timeout=1, check=False).timed_out
 
 
-def test_an_interrupt_kills_the_command(vm):
+@pytest.mark.parametrize("prefix", ["", "env -i"])
+def test_an_interrupt_kills_the_command(vm, prefix):
     class Interrupting(io.BytesIO):
         def write(self, data):
             raise KeyboardInterrupt
 
     with pytest.raises(KeyboardInterrupt):
-        vm.run("sleep 500 & echo $! >pid; echo started; wait", stdout=Interrupting())
+        vm.run(f"{prefix} sh -c 'sleep 500 & echo $! >pid; echo started; wait'", stdout=Interrupting())
     vm.run("while grep -q sleep /proc/$(cat pid)/cmdline; do sleep 1; done", timeout=60)
 
 

@@ -30,7 +30,7 @@ async function longCommands(machine) {
     {handle, offset: first.next_offset, error_offset: first.next_error_offset, wait_seconds: 60});
   assert.deepEqual([last.running, last.exit_code, last.output, last.error_output], [false, 7, 'two\n', '']);
 
-  const endless = await call('machine_run', {machine, background: true, command: 'sleep 900'});
+  const endless = await call('machine_run', {machine, background: true, command: 'env -i sleep 900'});
   assert.equal((await call('machine_kill', {handle: endless.handle})).exit_code, 137);
   await assert.rejects(call('machine_output', {handle: `${machine}-${'0'.repeat(16)}`}), /handle is wrong/);
 }

@@ -11,13 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prints the CPU time per task on a real guest. */
+/** Prints the CPU time per task on a real guest, and sends a large image between nodes with the launcher's heap. */
 @EnabledIfSystemProperty(named = "omerta.machines", matches = "all")
 class JobCostsIT {
     private static final int TASKS = 30;
@@ -49,6 +50,7 @@ class JobCostsIT {
     private static List<String> omerta(String line) {
         List<String> words = new ArrayList<>(LocalNetwork.java(
                 "-Xmx384m",
+                "-XX:+ExitOnOutOfMemoryError",
                 "-XX:TieredStopAtLevel=4",
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -57,15 +59,18 @@ class JobCostsIT {
         return words;
     }
 
-    private String job(String options) {
+    private String job(String options, String command) {
         Transcript said = Transcript.ofFiles();
         assertEquals(
                 0,
                 Omerta.run(
                         said.terminal(),
-                        ("swarm run --data ~/bob --machines 1 --allow none " + options)
-                                .replace("~", folder.toString())
-                                .split(" ")),
+                        Stream.concat(
+                                        Stream.of(("swarm run --data ~/bob --machines 1 --allow none " + options)
+                                                .replace("~", folder.toString())
+                                                .split(" ")),
+                                        Stream.of(command))
+                                .toArray(String[]::new)),
                 said::err);
         return said.out();
     }
@@ -89,7 +94,7 @@ class JobCostsIT {
     @Test
     void emptyTasks() throws Exception {
         CompletableFuture<String> job =
-                CompletableFuture.supplyAsync(() -> job("--out ~/out --count " + (TASKS + 7) + " true"));
+                CompletableFuture.supplyAsync(() -> job("--out ~/out --count " + (TASKS + 7), "true"));
         awaitTask(job, 4);
         double guest = cpuSeconds("qemu");
         double nodes = cpuSeconds("java");
@@ -101,5 +106,16 @@ class JobCostsIT {
                 (cpuSeconds("java") - nodes) / TASKS,
                 (System.nanoTime() - began) / 1e9 / TASKS);
         job.get();
+    }
+
+    /** The provider checks the hash of the whole disk. The guest, which may be emulated, reads only its end. */
+    @Test
+    void anImageLargerThanTheHeapReachesTheGuest() throws Exception {
+        String expected =
+                ClientTools.run(folder, "sh", "-c", "head -c 1G /dev/urandom >disk; tail -c 1M disk | md5sum");
+        ClientTools.addImage(network.folder("bob"), "large", "--root", folder.resolve("disk"));
+        double before = cpuSeconds("java");
+        assertEquals(expected, job("--count 1 --image large", "dd if=/dev/vda bs=1M skip=1023 | md5sum"));
+        System.out.printf("1 GiB image: nodes %.0f CPU s%n", cpuSeconds("java") - before);
     }
 }

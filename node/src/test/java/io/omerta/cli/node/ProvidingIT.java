@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A provider's controls, on whole nodes. {@code -Domerta.machines=all} also builds an image for arm64 and boots it. */
+/** A provider's controls, on whole nodes. {@code -Domerta.machines=all} also builds images, one for arm64, and boots them. */
 class ProvidingIT {
     @TempDir
     Path folder;
@@ -144,6 +144,46 @@ class ProvidingIT {
         }
     }
 
+    @Test
+    void aConsumerBringsTheImageThatItsProviderCannotBuild() throws Exception {
+        Path programs = Files.createDirectory(folder.resolve("programs"));
+        Files.createSymbolicLink(programs.resolve("apt-get"), Path.of("/bin/false"));
+        network.start("ann");
+        network.create("bob", "join", network.invite("ann"));
+        network.configure("bob", "{kind: qemu, price: 0}");
+        spawnBob("PATH=" + programs + ":" + System.getenv("PATH"));
+        ImageStore images = new ImageStore(network.folder("ann").images());
+        boolean builds = "all".equals(System.getProperty("omerta.machines"));
+        if (!builds) { // as an earlier build may have left it
+            Path stored = network.folder("ann").images();
+            Guests.copyImage(stored);
+            Files.move(
+                    stored.resolve("small.json"),
+                    stored.resolve("omerta-small-" + Architecture.host().word() + ".json"));
+        }
+        network.await("bob offers", () -> machine("ann", "offers --json").out().contains(network.key("bob")));
+
+        LocalNetwork.Result rented = machine("ann", "request --allow none");
+
+        assertEquals("Linux", inVm(rented.succeeded().strip(), "uname"));
+        assertEquals(builds, rented.err().contains("building the small image for"), rented.err());
+        assertEquals(builds, images.find("small").isPresent());
+        assertTrue(Files.readString(folder.resolve("bob.log")).contains("there is no apt-get here"));
+    }
+
+    private void spawnBob(String... environment) throws Exception {
+        List<String> command = new ArrayList<>(List.of("env"));
+        command.addAll(List.of(environment));
+        command.addAll(LocalNetwork.java(
+                "-cp",
+                System.getProperty("java.class.path"),
+                Omerta.class.getName(),
+                "node",
+                "start",
+                "--data=" + folder.resolve("bob")));
+        network.spawn("bob", command);
+    }
+
     private static String hoursFromNow(int from, int until) {
         ZonedDateTime now = ZonedDateTime.now().truncatedTo(ChronoUnit.MINUTES);
         return "'" + now.plusMinutes(from).toLocalTime() + "-"
@@ -164,15 +204,7 @@ class ProvidingIT {
         Guests.copyImage(network.folder("bob").images());
         Files.writeString(
                 folder.resolve("bob/names"), ShortPeerId.of(network.id("ann")).hex() + " <i>ann</i>&amp;\n");
-        network.spawn(
-                "bob",
-                LocalNetwork.java(
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Omerta.class.getName(),
-                        "node",
-                        "start",
-                        "--data=" + folder.resolve("bob")));
+        spawnBob();
         network.await("bob offers", () -> machine("ann", "offers").out().contains("0+2/cpu+4/GiB"));
         machine("ann", "image fetch " + network.key("bob")).succeeded();
         assertTrue(new ImageStore(network.folder("ann").images()).isSound(Guests.image(Guests.store())));

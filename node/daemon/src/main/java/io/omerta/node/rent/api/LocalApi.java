@@ -57,6 +57,7 @@ final class LocalApi implements MachineDesk.Handler {
             throw new RentException("this node has version " + VERSION + " of the local API, not " + request.get("api")
                     + "; use a node and a client of the same release");
         }
+        requireIntegerLimits(request);
         return switch (request.path("command").asText()) {
             case "version" -> object().put("api", VERSION);
             case "images" -> images();
@@ -80,6 +81,17 @@ final class LocalApi implements MachineDesk.Handler {
             case "pool_scale" -> scale(request);
             default -> commands.answer(request, client);
         };
+    }
+
+    /** A limit that cannot be read would count as no limit. */
+    private static void requireIntegerLimits(JsonNode request) {
+        for (String field : List.of("micros_max", "micros_per_hour_max", "machine/micros_per_hour_max")) {
+            JsonNode limit = request.at("/" + field);
+            if (!limit.isMissingNode() && !(limit.isIntegralNumber() && limit.canConvertToLong())) {
+                throw new RentException(
+                        "\"" + field + "\" must be an integer, in millionths of a credit, not " + limit);
+            }
+        }
     }
 
     private static ObjectNode object() {
@@ -150,6 +162,9 @@ final class LocalApi implements MachineDesk.Handler {
     private JsonNode pool(JsonNode request, MachineDesk.Client client) throws IOException, InterruptedException {
         if (request.path("micros_max").asLong(-1) < 0) {
             throw new RentException("a pool needs a spending limit, \"micros_max\"; 0 takes only free VMs");
+        }
+        if (!request.path("machine").isObject()) {
+            throw new RentException("a pool needs the object \"machine\", with the fields of the command \"request\"");
         }
         ObjectNode job = request.<ObjectNode>deepCopy()
                 .put("count", Pool.STARTS_MAX)

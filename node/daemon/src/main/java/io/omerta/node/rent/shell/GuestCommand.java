@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
-/** One shell command on a VM that can be killed with every process that it has started. They are found by an environment variable. */
+/** One shell command on a VM that can be killed with every process that it has started. They are found by an environment variable and by their process group. */
 public final class GuestCommand {
     private static final int KILLED = 137;
     private static final int NOTE_BYTES = 1_000;
@@ -22,6 +22,9 @@ public final class GuestCommand {
     private final RentedMachines machines;
     private final String machine;
     private final String mark;
+    /** Names the process group as kill takes it. Programs such as "env -i" and redis-server lose the mark. */
+    private final String groupFile;
+
     private final DetachedScript detached;
 
     /** @param name from {@link #newName} */
@@ -29,6 +32,7 @@ public final class GuestCommand {
         this.machines = machines;
         this.machine = machine;
         this.mark = "OMERTA_CALL=" + name;
+        this.groupFile = "/tmp/.omerta-group-" + name;
         this.detached = new DetachedScript(name);
     }
 
@@ -109,12 +113,14 @@ public final class GuestCommand {
 
     /** BusyBox's timeout kills only the shell. The command has its own session because scripts clean up with {@code kill 0}. */
     private String timed(String line, long seconds) {
-        return mark + " setsid " + (seconds > 0 ? "timeout -s KILL " + seconds : "") + " sh -c "
+        return mark + " setsid sh -c 'echo -$$ 2>/dev/null >" + groupFile + "; exec \"$@\"' sh "
+                + (seconds > 0 ? "timeout -s KILL " + seconds : "") + " sh -c "
                 + RentedMachines.quoted(line) + "; code=$?; [ $code != " + KILLED + " ] || { " + killing()
-                + "; }; exit $code";
+                + "; }; rm -f " + groupFile + "; exit $code";
     }
 
     private String killing() {
-        return "kill -KILL $(grep -ls " + mark + " /proc/[0-9]*/environ | cut -d / -f 3) 2>/dev/null";
+        return "kill -KILL $(grep -ls " + mark + " /proc/[0-9]*/environ | cut -d / -f 3; cat " + groupFile
+                + " 2>/dev/null) 2>/dev/null";
     }
 }
