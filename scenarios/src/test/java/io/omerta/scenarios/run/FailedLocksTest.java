@@ -106,6 +106,6 @@ final class FailedLocksTest {
     void progressNamesTheReason() {
         Verdict progress = Runs.verdict(
                 run("then={after: 0 s, sessions: 1}", "workload.parameters={OFFER_TIMEOUT: 1 ms}"), "progress");
-        assertTrue(progress.measured().endsWith("its end: the provider does not answer"), progress::toString);
+        assertTrue(progress.measured().endsWith("has not completed: the provider does not answer"), progress::toString);
     }
 }
