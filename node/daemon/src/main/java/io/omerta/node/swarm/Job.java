@@ -342,6 +342,7 @@ public final class Job implements AutoCloseable {
         synchronized (this) {
             renting.remove(place);
             providers.rented();
+            pennilessSince = 0;
             if (machines.size() < machinesMax) {
                 add(machine);
             }
