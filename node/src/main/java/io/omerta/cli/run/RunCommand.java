@@ -122,7 +122,6 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
                 finished = directory.finish(
                         outcome,
                         scenarioOptions.file().toString(),
-                        runOptions.threads(),
                         export == null
                                 ? List.of()
                                 : List.of(new RunFiles(

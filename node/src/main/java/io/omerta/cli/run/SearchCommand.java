@@ -236,7 +236,6 @@ public final class SearchCommand implements Callable<Integer> {
             Path finished = directory.finish(
                     whole,
                     scenarioOptions.file().toString(),
-                    runOptions.threads(),
                     List.of(new RunFiles(TriesCsv.NAME, folder -> tries.write(folder, found))));
             return runOptions.finish(terminal, whole.result(), finished);
         } finally {

@@ -23,10 +23,8 @@ public final class CsvInBlocks {
      *
      * @param sources of rows, in order
      * @param rows adds those of one source
-     * @param threads has no effect
      */
-    public static <S> void write(
-            Path path, List<String> columns, List<S> sources, BiConsumer<S, CsvRows> rows, int threads)
+    public static <S> void write(Path path, List<String> columns, List<S> sources, BiConsumer<S, CsvRows> rows)
             throws IOException {
         try (OutputStream file = Files.newOutputStream(path);
                 OutputStream text = new FastGzip(file)) {

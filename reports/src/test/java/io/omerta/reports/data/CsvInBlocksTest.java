@@ -1,6 +1,5 @@
 package io.omerta.reports.data;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -34,21 +33,16 @@ final class CsvInBlocksTest {
                 new SplittableRandom(source).doubles(1_000));
     }
 
-    private Path written(int sources, int threads) throws IOException {
-        Path file = folder.resolve(threads + ".csv.gz");
-        CsvInBlocks.write(
-                file,
-                COLUMNS,
-                IntStream.range(0, sources).boxed().toList(),
-                (source, rows) -> values(source)
-                        .forEach(value -> rows.text("=ü," + source).number(value)),
-                threads);
+    private Path written(int sources) throws IOException {
+        Path file = folder.resolve("table.csv.gz");
+        CsvInBlocks.write(file, COLUMNS, IntStream.range(0, sources).boxed().toList(), (source, rows) -> values(source)
+                .forEach(value -> rows.text("=ü," + source).number(value)));
         return file;
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 8, 9, 50})
-    void allRowsAreThereInOrderAndTheBytesDoNotDependOnThreads(int sources) throws IOException {
+    void allRowsAreThereInOrder(int sources) throws IOException {
         String expected = "source,value\r\n"
                 + IntStream.range(0, sources)
                         .boxed()
@@ -56,12 +50,11 @@ final class CsvInBlocksTest {
                                 .mapToObj(value -> "\"'=ü," + source + "\"," + CsvWriter.number(value) + "\r\n"))
                         .collect(Collectors.joining());
 
-        Path file = written(sources, 3);
+        Path file = written(sources);
 
         try (InputStream text = new GZIPInputStream(Files.newInputStream(file))) {
             assertEquals(expected, new String(text.readAllBytes(), StandardCharsets.UTF_8));
         }
-        assertArrayEquals(Files.readAllBytes(written(sources, 1)), Files.readAllBytes(file));
     }
 
     @Test
@@ -72,13 +65,8 @@ final class CsvInBlocksTest {
                 failure,
                 assertThrows(
                         IllegalArgumentException.class,
-                        () -> CsvInBlocks.write(
-                                folder.resolve("a.csv.gz"),
-                                COLUMNS,
-                                List.of(1),
-                                (source, rows) -> {
-                                    throw failure;
-                                },
-                                2)));
+                        () -> CsvInBlocks.write(folder.resolve("a.csv.gz"), COLUMNS, List.of(1), (source, rows) -> {
+                            throw failure;
+                        })));
     }
 }

@@ -27,19 +27,14 @@ final class ReplicationTables {
 
     /**
      * @param findings by variant, "" for a scenario without variants
-     * @param threads that may share the work
      */
-    static void write(Path directory, String scenario, Map<String, List<ReplicationFindings>> findings, int threads)
+    static void write(Path directory, String scenario, Map<String, List<ReplicationFindings>> findings)
             throws IOException {
         List<Source> sources = new ArrayList<>();
         findings.forEach((variant, all) ->
                 all.forEach(found -> sources.add(new Source(origin(scenario, variant, found.trace()), found))));
         CsvInBlocks.write(
-                directory.resolve("series" + ENDING),
-                joined(ORIGIN, SERIES),
-                sources,
-                ReplicationTables::points,
-                threads);
+                directory.resolve("series" + ENDING), joined(ORIGIN, SERIES), sources, ReplicationTables::points);
         Map<String, List<String>> tables = new LinkedHashMap<>();
         sources.forEach(source ->
                 source.found().records().forEach(records -> tables.putIfAbsent(records.name(), records.columns())));
@@ -50,8 +45,7 @@ final class ReplicationTables {
                     sources,
                     (source, rows) -> source.found().records().stream()
                             .filter(records -> records.name().equals(table.getKey()))
-                            .forEach(records -> write(rows, source.origin(), records)),
-                    threads);
+                            .forEach(records -> write(rows, source.origin(), records)));
         }
     }
 

@@ -83,13 +83,14 @@ public record RunData(List<Group> metrics, String scenario, Map<String, List<Rep
                 : findings.stream().map(ReplicationFindings::trace).toList();
     }
 
-    /** The files that a run directory has of it, written by one thread. */
-    public List<RunFiles> files() {
-        return files(1);
+    /** @deprecated the files are written by one thread; use {@link #files()} */
+    @Deprecated
+    public List<RunFiles> files(int threads) {
+        return files();
     }
 
     /** The files that a run directory has of it. */
-    public List<RunFiles> files(int threads) {
+    public List<RunFiles> files() {
         List<RunFiles> files = new ArrayList<>();
         if (!metrics.isEmpty()) {
             files.add(new RunFiles(
@@ -98,8 +99,7 @@ public record RunData(List<Group> metrics, String scenario, Map<String, List<Rep
         }
         if (!findings.isEmpty()) {
             files.add(new RunFiles(
-                    "the tables of replications",
-                    folder -> ReplicationTables.write(folder, scenario, findings, threads)));
+                    "the tables of replications", folder -> ReplicationTables.write(folder, scenario, findings)));
         }
         return files;
     }

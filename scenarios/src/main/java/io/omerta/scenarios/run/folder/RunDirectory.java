@@ -226,15 +226,11 @@ public final class RunDirectory {
      *     then is kept
      */
     public Path finish(RunOutcome outcome, String scenarioFile) {
-        return finish(outcome, scenarioFile, 1, List.of());
+        return finish(outcome, scenarioFile, List.of());
     }
 
-    /**
-     * The same, with more to write.
-     *
-     * @param threads that may share the work
-     */
-    public Path finish(RunOutcome outcome, String scenarioFile, int threads, List<RunFiles> further) {
+    /** The same, with more to write. */
+    public Path finish(RunOutcome outcome, String scenarioFile, List<RunFiles> further) {
         List<RunFiles> files = new ArrayList<>();
         outcome.decisions().forEach((variant, taken) -> {
             String file = "decisions" + (variant.isEmpty() ? "" : "-" + variant) + ".jsonl";
@@ -247,7 +243,7 @@ public final class RunDirectory {
             }
         });
         files.add(new RunFiles(TraceFile.NAME, folder -> TraceFile.write(folder, scenarioFile, outcome.traces())));
-        files.addAll(outcome.data().files(threads));
+        files.addAll(outcome.data().files());
         files.addAll(further);
         return finish(outcome.result(), files);
     }

@@ -103,7 +103,7 @@ class RunDirectoryTest {
             throw new IOException("No space left on device");
         });
         String message = assertThrows(
-                        InvalidInputException.class, () -> directory.finish(outcome, "small.yaml", 1, List.of(half)))
+                        InvalidInputException.class, () -> directory.finish(outcome, "small.yaml", List.of(half)))
                 .getMessage();
         directory.discard();
         return String.valueOf(message);
