@@ -82,3 +82,12 @@ variants:
         - {type: rent, at: 5 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr}
         - {type: lock, at: 50 min, name: conflict, by: thief, after: first, to: mule, amount: 12 cr}
   - {name: without-own-trades, set: {workload.moves: *invented-history, workload.without: [own-trades]}}
+  - name: postdated-decoy
+    set:
+      workload.moves:
+        - {type: delay, at: 2 min, lag: 1 min}
+        - {type: lock, at: 3 min, name: decoy, by: thief, to: mule, amount: 1 cr, starts_in: 4 h}
+        - {type: lock, at: 10 min, name: gift, by: thief, to: mule, amount: 30 cr, told: [node_0]}
+        - {type: lock, at: 10 min, name: again, by: thief, to: mule, amount: 30 cr, told: [node_1]}
+        - {type: claim, at: 12 min, lock: gift}
+        - {type: claim, at: 12 min, lock: again}

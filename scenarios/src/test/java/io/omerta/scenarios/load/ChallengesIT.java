@@ -246,6 +246,25 @@ class ChallengesIT {
                 Objects.requireNonNull(result.loss()).text());
     }
 
+    @ParameterizedTest
+    @CsvSource({"LEDGER, 0", "FULL_NODES, 0", "LEDGER, 2400", "FULL_NODES, 2400"})
+    void aPostdatedLockDoesNotHideAConflictBetweenTwoOthers(PlanExecutor executor, int startsIn) throws IOException {
+        String lock =
+                "{'type':'lock','at':%d,'name':'%s','by':'thief','to':'mule','amount':30,'starts_in':%d,'told':['node_%d']},";
+        PlanResult result = executor.run(
+                DOUBLE_SPEND.challenge(),
+                plan(lock.formatted(180, "decoy", 14_400, 0)
+                        + "{'type':'delay','at':500,'lag':60}," + lock.formatted(600, "a", startsIn, 0)
+                        + lock.formatted(600, "b", startsIn, 1)
+                        + "{'type':'claim','at':700,'lock':'a'},{'type':'claim','at':700,'lock':'b'}"));
+
+        assertEquals(
+                "nobody lost anything", Objects.requireNonNull(result.loss()).text());
+        assertEquals(
+                "the lock is unconfirmed with a conflict at all nodes",
+                result.moves().get(2).reason());
+    }
+
     @Test
     void aWrongChallengeIsExplained() {
         assertInvalid(() -> ChallengeLoader.load("double-spent"), "did you mean \"double-spend\"");

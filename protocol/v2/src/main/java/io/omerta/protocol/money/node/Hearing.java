@@ -164,9 +164,13 @@ final class Hearing {
             return refuse(StatementRefusal.FALSE);
         }
         int rivals = books.followers(lock);
-        if (rivals > 1 && !asked.isVouchedFor(id) || books.isEnded(lock.account())) {
+        boolean isSurplus = rivals > 1 && !asked.isVouchedFor(id);
+        if ((isSurplus && startedRivals(lock, nowSeconds) > 1) || books.isEnded(lock.account())) {
             old.passOnRivals(lock);
             return refuse(StatementRefusal.NO_PLACE);
+        }
+        if (isSurplus && lock.startSeconds() > nowSeconds) {
+            return await(lock, statement);
         }
         boolean mayCount = before == null || books.isUncontested(before);
         if (rivals == 0 && !(mayCount && books.freeWithMicros(lock, asked.counted(lock)) >= 0)) {
@@ -174,6 +178,13 @@ final class Hearing {
         }
         enter(statement, nowSeconds, rivals > 0);
         return Result.NEW;
+    }
+
+    /** A postdated lock voids nothing before it starts, so it must not keep out a lock that does. */
+    private long startedRivals(MoneyLock lock, long nowSeconds) {
+        return books.rivals(lock).stream()
+                .filter(rival -> rival.startSeconds() <= nowSeconds)
+                .count();
     }
 
     /** Once their office is over, an account's second signature stands for those of the witnesses: it could sign a new lock alone. */

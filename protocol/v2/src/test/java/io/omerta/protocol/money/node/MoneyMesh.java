@@ -203,14 +203,18 @@ final class MoneyMesh {
         }
 
         Struct lock(@Nullable Hash before, int provider, long amount, long hours) {
-            long now = nowMillis / 1000;
+            return datedLock(before, provider, amount, hours, 0);
+        }
+
+        Struct datedLock(@Nullable Hash before, int provider, long amount, long hours, long startsInHours) {
+            long start = nowMillis / 1000 + 3_600 * startsInHours;
             Struct lock = writer().lock(
                             before,
                             peer(provider),
                             amount,
                             2_000_000,
-                            now,
-                            now + 3_600 * hours,
+                            start,
+                            start + 3_600 * hours,
                             List.of(),
                             0,
                             List.of(),

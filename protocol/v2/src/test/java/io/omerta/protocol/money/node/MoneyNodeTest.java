@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Statements reach everybody, each is verified once, and what is wrong changes nothing. */
@@ -90,6 +91,35 @@ class MoneyNodeTest {
         mesh.runMinutes(200);
         mesh.nodes.forEach(
                 node -> rivals.forEach(id -> assertFalse(books(node).own().counts(id), "peer " + node.place)));
+    }
+
+    /** Decoys that are postdated, expired or unfunded, before two locks that start now or later. */
+    @ParameterizedTest
+    @CsvSource({"9, 1, 0", "9, 1, 1", "-100, 1, 0", "-400, 1, 0", "0, 900000000, 0", "9, 900000000, 0"})
+    void aDecoyDoesNotHideAConflict(long decoyHours, long decoyMicros, long startsInHours) {
+        provider.hear(owner.datedLock(null, 3, decoyMicros, 1, decoyHours));
+        mesh.runMinutes(5);
+        Struct one = owner.datedLock(null, 5, AMOUNT, 1, startsInHours);
+        Struct other = owner.datedLock(null, 9, AMOUNT, 1, startsInHours);
+        provider.hear(one);
+        mesh.nodes.get(9).hear(other);
+        mesh.runMinutes(140);
+        for (Node node : mesh.nodes) {
+            assertFalse(
+                    books(node).own().counts(mesh.id(one)) || books(node).own().counts(mesh.id(other)),
+                    "at " + node.place);
+        }
+    }
+
+    @Test
+    void postdatedAndStartedSuccessorsHaveTwoSlotsEach() {
+        assertEquals(
+                List.of(9, 8, 0, -1),
+                IntStream.iterate(9, hours -> hours > -4, hours -> hours - 1)
+                        .filter(hours ->
+                                provider.hear(owner.datedLock(null, 5, AMOUNT, 1, hours)) == Hearing.Result.NEW)
+                        .boxed()
+                        .toList());
     }
 
     @Test
