@@ -205,7 +205,7 @@ final class AttackSuiteRun {
         out.println(summary(result, attacks.size(), suite.files().size()));
         String coverage = AttackSuite.coverage(attacks);
         if (!coverage.isEmpty()) {
-            out.println("covered " + coverage + "; the report lists what was not covered");
+            out.println("covered " + coverage + "; the report lists the gaps");
         }
         out.println("report  " + finished.resolve("index.html"));
         out.println("trace   " + result.manifest().traceSha256());
