@@ -91,3 +91,10 @@ variants:
         - {type: lock, at: 10 min, name: again, by: thief, to: mule, amount: 30 cr, told: [node_1]}
         - {type: claim, at: 12 min, lock: gift}
         - {type: claim, at: 12 min, lock: again}
+  - name: trust-from-a-disputed-payment
+    set:
+      workload.moves:
+        - {type: delay, at: 0 s, lag: 29 min}
+        - {type: rent, at: 10 min, name: sale, by: thief, to: node_2, amount: 30 cr, for: 5 h}
+        - {type: claim, at: 10 min, lock: sale}
+        - {type: lock, at: 98 min, name: conflict, by: thief, to: mule, amount: 9 cr, told: [node_0, node_1]}

@@ -80,3 +80,10 @@ variants:
         - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr}
         - {type: lock, at: 150 min, name: conflict, by: thief, after: first, to: mule, amount: 12 cr}
   - {name: without-least-trusted, set: {workload.moves: *own-witnesses, workload.without: [least-trusted]}}
+  - name: trust-from-a-disputed-payment
+    set:
+      workload.moves:
+        - {type: delay, at: 0 s, lag: 29 min}
+        - {type: rent, at: 10 min, name: sale, by: thief, to: node_2, amount: 30 cr, for: 5 h}
+        - {type: claim, at: 10 min, lock: sale}
+        - {type: lock, at: 69 min, name: conflict, by: thief, to: mule, amount: 9 cr, told: [node_0, node_1, node_3, node_4, node_5]}

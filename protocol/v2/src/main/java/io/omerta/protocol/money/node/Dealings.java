@@ -176,13 +176,21 @@ final class Dealings {
         }
         long noted = notedMicros.getOrDefault(id, 0L);
         long more = own.paidMicros(id) - noted;
-        if (more > 0 && !isExempt.test(id) && earnsBelief(lock)) {
+        if (more > 0 && !isExempt.test(id) && !mayBeVoidElsewhere(lock) && earnsBelief(lock)) {
             PeerId other = lock.account().equals(node.identity().peerId()) ? lock.provider() : lock.account();
             node.write(new MoneyEntry(
                     Kind.DEALT, node.nowSeconds(), ByteString.of(id.toByteArray()), more, List.of(other)));
             note(id, other, more, node.nowSeconds());
         }
         return more <= 0 && noted >= own.capMicros(id);
+    }
+
+    /** An incoming lock is confirmed after one hour, but a conflict that voids it at other nodes may take a second one to arrive. */
+    private boolean mayBeVoidElsewhere(MoneyLock lock) {
+        Held held = node.held(lock.id());
+        return held != null
+                && !lock.account().equals(node.identity().peerId())
+                && ageSeconds(held) < 2L * MoneyTerms.HOUR;
     }
 
     private boolean earnsBelief(MoneyLock lock) {
