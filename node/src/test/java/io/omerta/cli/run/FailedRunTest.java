@@ -58,7 +58,7 @@ class FailedRunTest {
         String remedy = transcript
                 .err()
                 .lines()
-                .filter(line -> !line.startsWith("Warning: memory"))
+                .filter(line -> !line.startsWith("Warning: not enough memory"))
                 .toList()
                 .get(2);
         assertTrue(remedy.contains(" " + (Runtime.getRuntime().maxMemory() >> 20) + " MiB"), remedy);
