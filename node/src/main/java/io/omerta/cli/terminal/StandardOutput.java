@@ -52,7 +52,7 @@ public final class StandardOutput extends OutputStream {
 
     /** What a user is told of a loss. */
     public static String cutOff(IOException loss) {
-        return "the output is cut off: " + FileTrouble.reason(loss) + "; make room, or send it elsewhere";
+        return "the output is truncated: " + FileTrouble.reason(loss) + "; make room, or send it elsewhere";
     }
 
     /**
