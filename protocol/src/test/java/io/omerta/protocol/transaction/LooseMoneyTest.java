@@ -132,6 +132,11 @@ class LooseMoneyTest {
             runAMinute();
         }
 
+        assertEquals(RATE, believedMicros(), "a conflict may still arrive in the lock's second hour");
+
+        for (int minute = 0; minute < 35; minute++) {
+            runAMinute();
+        }
         assertTrue(believedMicros() > RATE);
         assertEquals(RATE + harness.paid(2, lockOf(BUYER, session)), believedMicros());
     }
