@@ -35,6 +35,9 @@ record Shades(List<Highlights.Stretch> stretches) {
     private static final double ROW = 16;
     private static final double INSET = 3;
 
+    /** The share of the value axis that is added for each row of names, so that no curve crosses them. */
+    private static final double HEADROOM_PER_ROW = 0.07;
+
     private static final Color CLEAR = new Color(0, 0, 0, 0);
     private static final Color FILL = new Color(0xE6, 0x9F, 0x00, 0x38);
 
@@ -61,8 +64,11 @@ record Shades(List<Highlights.Stretch> stretches) {
     void draw(XYPlot plot, double width) {
         double end = plot.getDomainAxis().getUpperBound();
         List<IntervalMarker> bands = bands(end);
-        name(bands, plot.getDomainAxis().getRange().getLength() / (AXIS_PART * width));
+        long rows = name(bands, plot.getDomainAxis().getRange().getLength() / (AXIS_PART * width));
         bands.forEach(band -> plot.addDomainMarker(band, Layer.BACKGROUND));
+        if (rows > 0) {
+            plot.getRangeAxis().zoomRange(0, 1 + rows * HEADROOM_PER_ROW);
+        }
     }
 
     /** Stretches of one name that touch are one band: laid on each other they would hide the curves. */
@@ -90,8 +96,9 @@ record Shades(List<Highlights.Stretch> stretches) {
      * Names that would lie on each other are written in rows, and equal ones once.
      *
      * @param scale how much of the axis a unit of fonts takes
+     * @return the number of rows used
      */
-    private static void name(List<IntervalMarker> bands, double scale) {
+    private static long name(List<IntervalMarker> bands, double scale) {
         record Name(String label, double until) {}
         Name[] rows = new Name[ROWS];
         Arrays.fill(rows, new Name("", Double.NEGATIVE_INFINITY));
@@ -117,5 +124,6 @@ record Shades(List<Highlights.Stretch> stretches) {
             band.setLabelTextAnchor(TextAnchor.TOP_LEFT);
             band.setLabelOffset(new RectangleInsets(INSET + row * ROW, INSET, 0, 0));
         }
+        return Stream.of(rows).filter(name -> !name.label().isEmpty()).count();
     }
 }

@@ -122,12 +122,14 @@ var plots = {
     live.append(tools.element("p", (look.missing ? "not: " : "") + data.y.label, "axis"));
     const width = Math.max(240, live.clientWidth);
     const unit = data.x.unit;
+    // The names of shaded stretches stand above the plot, where no curve crosses them.
+    const nameRows = Math.min(3, new Set((data.shades || []).map((stretch) => stretch.label)).size);
     const plot = new uPlot(
       {
         width,
         height: part.height || Math.round(Math.min(430, Math.max(230, width * 0.52))),
         legend: { show: false },
-        padding: [null, Math.max(25, across / 2 + 8), null, null],
+        padding: [nameRows ? 4 + 15 * nameRows : null, Math.max(25, across / 2 + 8), null, null],
         scales: {
           x: { time: false, distr: data.x.log ? 3 : 1 },
           y: look.log ? { distr: 3 } : { range: (_, low, high) => plots.range(data, low, high) },
@@ -177,6 +179,8 @@ var plots = {
     const ratio = window.devicePixelRatio || 1;
     pen.save();
     pen.font = 12 * ratio + "px system-ui";
+    pen.textAlign = "left";
+    pen.textBaseline = "alphabetic";
     // Names that would lie on each other are written in rows, and equal ones once.
     const rows = [0, 1, 2].map(() => ({ label: "", free: 0 }));
     for (const band of plots.bands(shown, data.shades || [])) {
@@ -188,7 +192,7 @@ var plots = {
       if (row < 0 || rows.some((each) => each.free > left && each.label === band.label)) continue;
       rows[row] = { label: band.label, free: left + width + 16 * ratio };
       pen.fillStyle = tools.colour("--soft");
-      pen.fillText(band.label, left + 4, shown.bbox.top + (14 + 15 * row) * ratio);
+      pen.fillText(band.label, left + 4, shown.bbox.top - (5 + 15 * row) * ratio);
     }
     pen.restore();
   },

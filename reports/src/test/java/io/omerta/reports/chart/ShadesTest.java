@@ -51,4 +51,20 @@ class ShadesTest {
 
         assertEquals(List.of("0-10 loss at 3", "0-1000 duplicate at 19", "20-30", "500-510 loss at 3"), bands);
     }
+
+    @Test
+    void eachRowOfNamesGetsRoomAboveTheCurves() {
+        Stretch night = new Stretch("night", 0, 0.5);
+
+        assertEquals(100, topOfAxis());
+        assertEquals(107, topOfAxis(night), 1e-9);
+        assertEquals(114, topOfAxis(night, new Stretch("partition", 0, 0.2)), 1e-9);
+    }
+
+    private static double topOfAxis(Stretch... stretches) {
+        NumberAxis values = new NumberAxis();
+        values.setRange(0, 100);
+        new Shades(List.of(stretches)).draw(new XYPlot(null, new NumberAxis(), values, null), Figure.WIDTH);
+        return values.getUpperBound();
+    }
 }
