@@ -1,5 +1,6 @@
 package io.omerta.cli.cluster;
 
+import io.omerta.node.shell.ShellWord;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -8,7 +9,7 @@ final class Shell {
     private Shell() {}
 
     static String quoted(String word) {
-        return word.matches("[A-Za-z0-9_./=:,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[A-Za-z0-9_./=:,@%+-]+") ? word : ShellWord.quoted(word);
     }
 
     static String quoted(List<String> words) {

@@ -32,7 +32,7 @@ final class LocalApi implements MachineDesk.Handler {
     private static final int VERSION = 1;
     private static final long STATUS_MILLIS = 1_000;
 
-    private final ConsumerService tenant;
+    private final ConsumerService consumer;
     private final Jobs jobs;
     private final MachineDesk.Handler commands;
     private final RentedMachines machines;
@@ -43,8 +43,8 @@ final class LocalApi implements MachineDesk.Handler {
      * @param socket in a subfolder of the node's folder
      * @param commands answers all other requests
      */
-    LocalApi(Path socket, ConsumerService tenant, Jobs jobs, MachineDesk.Handler commands) {
-        this.tenant = tenant;
+    LocalApi(Path socket, ConsumerService consumer, Jobs jobs, MachineDesk.Handler commands) {
+        this.consumer = consumer;
         this.jobs = jobs;
         this.commands = commands;
         this.machines = new RentedMachines(socket);
@@ -114,14 +114,14 @@ final class LocalApi implements MachineDesk.Handler {
     }
 
     private String machine(JsonNode request) {
-        machines.retain(tenant.list().stream().map(Rented::id).collect(Collectors.toSet()));
-        return tenant.tenancy(text(request, "id")).rented.id();
+        machines.retain(consumer.list().stream().map(Rented::id).collect(Collectors.toSet()));
+        return consumer.tenancy(text(request, "id")).rented.id();
     }
 
     private JsonNode images() throws IOException {
         ObjectNode answer = object();
         ArrayNode images = answer.putArray("images");
-        tenant.images().all().forEach((name, image) -> images.addObject()
+        consumer.images().all().forEach((name, image) -> images.addObject()
                 .put("name", name)
                 .put("bytes", image.bytes())
                 .put("architecture", image.architecture().word()));
@@ -171,7 +171,7 @@ final class LocalApi implements MachineDesk.Handler {
                 .put("machines", 1)
                 .put("tries", 1)
                 .put("away", false);
-        Pool pool = jobs.beginPool(new SwarmCommands(tenant, jobs, new WishReader(tenant)).order(job));
+        Pool pool = jobs.beginPool(new SwarmCommands(consumer, jobs, new WishReader(consumer)).order(job));
         pools.put(pool.id(), pool);
         try (pool) {
             while (true) {

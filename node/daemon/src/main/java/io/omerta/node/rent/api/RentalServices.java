@@ -258,7 +258,10 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                 setup.log());
         jobs = ofOwner;
         forOwner.serves(new LocalApi(
-                socket, mine, ofOwner, new DeskCommands(mine, hosting.landlord(), tunnels, ofOwner, this::troubles)));
+                socket,
+                mine,
+                ofOwner,
+                new DeskCommands(mine, hosting.providerService(), tunnels, ofOwner, this::troubles)));
         var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
         unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
     }

@@ -12,7 +12,7 @@ import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 
-/** What a provider can offer beside its reservations, and whether a request fits that. Guarded by its landlord. */
+/** What a provider can offer beside its reservations, and whether a request fits that. Guarded by its {@link ProviderService}. */
 record Admission(QemuCheck check, Capacity capacity, ImageStore images, Promises promises) {
     /** Older programs read only the price of the largest VM, know no free leases, and take every offer for amd64. */
     Note offer(PeerId from, Note question, OfferTerms offered, QemuMachines.Speed known) {

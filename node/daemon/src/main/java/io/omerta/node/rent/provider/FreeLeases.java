@@ -12,7 +12,7 @@ import java.util.Map;
 
 /**
  * The provider's side of free leases. A VM runs for as long as its consumer has last asked, whether or not that stays online, and at
- * most {@code machines.hours} beyond the last keepalive that the provider accepted. Guarded by its landlord.
+ * most {@code machines.hours} beyond the last keepalive that the provider accepted. Guarded by its {@link ProviderService}.
  */
 final class FreeLeases {
 

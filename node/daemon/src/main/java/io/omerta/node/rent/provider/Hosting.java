@@ -44,7 +44,7 @@ public final class Hosting implements AutoCloseable {
     private final ProcessMachines processes;
     private final @Nullable SharedImage sharedImage;
     private final @Nullable QemuMachines qemu;
-    private final @Nullable ProviderService landlord;
+    private final @Nullable ProviderService providerService;
     private final @Nullable Rentals rentals;
     private volatile LongSupplier nowMillis = System::currentTimeMillis;
     private volatile boolean takesOnlyLeases;
@@ -59,11 +59,11 @@ public final class Hosting implements AutoCloseable {
                     offered, check, ports.images(), ports.asking(), Capacity.ofThisComputer(ports.images()));
             this.qemu = new QemuMachines(check, ports.tunnels(), ports.images(), mine::order);
             this.sharedImage = new SharedImage(ports.images(), check.architecture(), ports.warn());
-            this.landlord = mine;
+            this.providerService = mine;
         } else {
             this.qemu = null;
             this.sharedImage = null;
-            this.landlord = null;
+            this.providerService = null;
         }
         this.processes = new ProcessMachines(
                 () -> offered.get().availability().isOpen() ? offered.get().count() : 0);
@@ -73,20 +73,20 @@ public final class Hosting implements AutoCloseable {
         if (rentals != null) {
             book.listen(rentals);
         }
-        if (landlord != null && rentals != null && qemu != null) {
-            landlord.open(rentals, qemu::console, qemu::speed);
+        if (providerService != null && rentals != null && qemu != null) {
+            providerService.open(rentals, qemu::console, qemu::speed);
         }
     }
 
-    public @Nullable ProviderService landlord() {
-        return landlord;
+    public @Nullable ProviderService providerService() {
+        return providerService;
     }
 
     public void belongTo(PeerId self, LongSupplier clockMillis) {
         nowMillis = clockMillis;
-        if (landlord != null) {
-            landlord.belongTo(self);
-            landlord.goBy(clockMillis);
+        if (providerService != null) {
+            providerService.belongTo(self);
+            providerService.goBy(clockMillis);
         }
     }
 
@@ -104,9 +104,9 @@ public final class Hosting implements AutoCloseable {
 
     /** To be called every second. */
     public void look() {
-        if (landlord != null && rentals != null) {
-            landlord.paidOut().forEach(rentals::end);
-            landlord.endLeases();
+        if (providerService != null && rentals != null) {
+            providerService.paidOut().forEach(rentals::end);
+            providerService.endLeases();
         }
         if (qemu != null && offered.get().size().scratchBytes() > 0) {
             qemu.stockDisk(diskDraft);
@@ -115,7 +115,7 @@ public final class Hosting implements AutoCloseable {
 
     /** Answers a consumer. */
     public byte[] reply(PeerId from, Note question) throws IOException {
-        if (sharedImage != null && landlord != null && landlord.serves(from)) {
+        if (sharedImage != null && providerService != null && providerService.serves(from)) {
             byte[] ofImage =
                     switch (question.about()) {
                         case "image" -> sharedImage.describe().encode();
@@ -129,7 +129,7 @@ public final class Hosting implements AutoCloseable {
         if (takesOnlyLeases && question.number("micros_per_hour") > 0) {
             return Note.refusal("it is starting").encode();
         }
-        Note answer = landlord == null ? null : landlord.answer(from, question);
+        Note answer = providerService == null ? null : providerService.answer(from, question);
         return (answer == null ? Note.refusal("it rents out no VMs") : answer).encode();
     }
 
@@ -140,12 +140,12 @@ public final class Hosting implements AutoCloseable {
         if (microsPerHour == 0) {
             return "it pays nothing";
         }
-        return landlord == null
+        return providerService == null
                 ? refusesProcess(from, session)
-                : landlord.refusesLock(from, session, amountMicros, microsPerHour);
+                : providerService.refusesLock(from, session, amountMicros, microsPerHour);
     }
 
-    /** Processes are not reserved, so there is no landlord who has looked at the offer. */
+    /** Processes are not reserved, so the offer has not been checked yet. */
     private String refusesProcess(PeerId consumer, Hash session) {
         if (!offered.get().serves(consumer)) {
             return "machines.consumers does not name it";
@@ -157,7 +157,7 @@ public final class Hosting implements AutoCloseable {
     }
 
     public String refusesAmount(Hash session, long amountMicros) {
-        return landlord == null ? "" : landlord.refusesAmount(session, amountMicros);
+        return providerService == null ? "" : providerService.refusesAmount(session, amountMicros);
     }
 
     public int size() {
@@ -165,7 +165,7 @@ public final class Hosting implements AutoCloseable {
     }
 
     public List<HostedVm> hosted() {
-        return landlord == null ? List.of() : landlord.hosted();
+        return providerService == null ? List.of() : providerService.hosted();
     }
 
     public Hash machineOf(Hash session) {
@@ -186,13 +186,14 @@ public final class Hosting implements AutoCloseable {
 
     public boolean hasRoom(Hash session, PeerId consumer, long untilMillis) {
         return rentals != null
-                && (landlord == null
+                && (providerService == null
                         ? refusesProcess(consumer, session).isEmpty()
-                        : landlord.awaits(session, consumer, untilMillis - nowMillis.getAsLong()));
+                        : providerService.awaits(session, consumer, untilMillis - nowMillis.getAsLong()));
     }
 
     public OptionalLong hourlyMicros(Hash session, PeerId consumer) {
-        OptionalLong promised = landlord == null ? OptionalLong.empty() : landlord.promisedPrice(session, consumer);
+        OptionalLong promised =
+                providerService == null ? OptionalLong.empty() : providerService.promisedPrice(session, consumer);
         return OptionalLong.of(promised.orElse(offered.get().microsPerHour()));
     }
 
@@ -205,7 +206,7 @@ public final class Hosting implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (rentals;
-                landlord;
+                providerService;
                 sharedImage) {
             if (qemu != null) {
                 qemu.close();

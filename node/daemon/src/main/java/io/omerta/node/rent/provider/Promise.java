@@ -5,7 +5,7 @@ import io.omerta.node.rent.offer.OfferTerms;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** A VM that a provider has reserved for a consumer, and what has become of it. Guarded by its landlord. */
+/** A VM that a provider has reserved for a consumer, and what has become of it. Guarded by its {@link ProviderService}. */
 final class Promise {
     /** How long it holds without a VM. */
     static final long LIFE_NANOS = 900_000_000_000L;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A provider's reservations, from the request until their VMs are gone. Guarded by its landlord. */
+/** A provider's reservations, from the request until their VMs are gone. Guarded by its {@link ProviderService}. */
 final class Promises {
     /** Failed reservations take no capacity, so their number needs a limit of its own. */
     private static final int FAILED_MAX = 256;

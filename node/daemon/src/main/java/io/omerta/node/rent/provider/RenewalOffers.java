@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The provider's side of renewals: the price and length that it has promised for the next session of each VM. Guarded by its landlord. */
+/** The provider's side of renewals: the price and length that it has promised for the next session of each VM. Guarded by its {@link ProviderService}. */
 final class RenewalOffers {
 
     /** What a provider has promised for a session. */
