@@ -181,7 +181,7 @@ class MachineCommandsTest {
         String said = new String(exec.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertEquals(3, exec.waitFor(), said);
-        assertTrue(said.contains("the output is cut off"), said);
+        assertTrue(said.contains("the output is truncated"), said);
     }
 
     @Test
