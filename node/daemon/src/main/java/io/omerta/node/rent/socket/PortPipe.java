@@ -82,7 +82,7 @@ public final class PortPipe {
             upwards.start();
             long bytes = pump(node, out);
             if (bytes == UNWRITTEN && watched) {
-                return "the output is cut off: its disk is full, or its reader has gone";
+                return "the output is truncated: its disk is full, or its reader has gone";
             }
             boolean whole = bytes >= 0 && (connection.isEmpty() || isDone(socket, "ended", connection));
             return whole || !watched ? "" : BROKEN;

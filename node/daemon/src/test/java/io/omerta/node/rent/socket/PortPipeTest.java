@@ -160,6 +160,6 @@ class PortPipeTest {
         OutputStream closed = OutputStream.nullOutputStream();
         closed.close();
         assertEquals(
-                "the output is cut off: its disk is full, or its reader has gone", connect(0, closed, Stream::end));
+                "the output is truncated: its disk is full, or its reader has gone", connect(0, closed, Stream::end));
     }
 }
