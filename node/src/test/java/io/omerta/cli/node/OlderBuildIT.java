@@ -106,6 +106,7 @@ class OlderBuildIT {
         start("old2");
     }
 
+    /** The command sleeps because only whole seconds are billed. */
     private void rentAndPay(String consumer, String provider) throws IOException, InterruptedException {
         boolean isOlder = consumer.startsWith("old");
         assertEquals(
@@ -118,10 +119,9 @@ class OlderBuildIT {
                                 "--from",
                                 network.key(provider),
                                 "--",
-                                "expr",
-                                "6",
-                                "*",
-                                "7"))
+                                "sh",
+                                "-c",
+                                "sleep 3; expr 6 '*' 7"))
                         .succeeded());
         network.await("the rental is settled", () -> !network.credits(consumer, "spent")
                 .equals("0"));
