@@ -4,14 +4,17 @@ set -eu
 
 data=/var/lib/omerta
 log=/tmp/omerta.log
-trap 'code=$?; [ $code = 0 ] || { systemctl status omerta; journalctl -u omerta -n 30; } || :; systemctl exit $code' EXIT
+unit=omerta
+trap 'code=$?; [ $code = 0 ] || { systemctl status $unit; journalctl -u $unit -n 30; } || :; systemctl exit $code' EXIT
 
 say() { echo "== $*"; }
 as() { user=$1; shift; setpriv --reuid="$user" --regid="$user" --clear-groups env HOME=/tmp "$@"; }
-shows() { [ "$(systemctl show omerta --property "$1" --value)" = "$2" ]; }
+shows() { [ "$(systemctl show $unit --property "$1" --value)" = "$2" ]; }
 runs() { curl --silent --fail --max-time 2 http://127.0.0.1:9464/healthz >/dev/null; }
 runs_anew() { runs && ! shows MainPID "$before"; }
 ended_with() { shows ExecMainStatus "$1" && shows SubState auto-restart; }
+takes_requests() { as omerta omerta machine list --data $data >/dev/null 2>&1; }
+has_no_vm() { ! grep -qs ^qemu-system /proc/[0-9]*/comm; }
 
 # Waits for something, and tells how long it took.
 await() {
@@ -109,4 +112,32 @@ await "it runs" runs
 say "stopped"
 systemctl stop omerta
 shows Result success
+
+say "a provider, with its unit as shipped"
+unit=omerta-provider
+umount $data
+chown omerta:omerta $data
+as omerta omerta node init --share --data $data
+cp -r /root/prepared/images $data
+chown -R omerta:omerta $data/images
+systemctl enable --now $unit
+await "it takes requests" takes_requests
+vm=$(as omerta omerta machine request --allow none --data $data)
+[ "$(as omerta omerta machine exec --data $data "$vm" -- uname -s)" = Linux ]
+grep -qsx bwrap /proc/[0-9]*/comm
+if has_no_vm; then exit 1; fi
+
+say "a provider that is killed leaves no VM"
+before=$(systemctl show $unit --property MainPID --value)
+systemctl kill --signal=KILL $unit
+await "the VM is gone" has_no_vm
+await "it is back" runs_anew
+
+say "with both units enabled, a boot starts the provider"
+systemctl stop $unit
+shows Result success
+systemctl start --no-block multi-user.target
+await "it runs" runs
+shows ActiveState active
+systemctl disable --now $unit
 say "all of it works"

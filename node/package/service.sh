@@ -11,6 +11,12 @@ mkdir -p "$1"
 root=$(CDPATH='' cd -- "$1" && pwd)
 "$here/empty-debian.sh" "$root"
 cp "$here"/../target/omerta-*.deb "$root/root/omerta.deb"
+# What a provider needs. The container has no network, so the VM image is built out here.
+chroot "$root" apt-get install -qq -y --no-install-recommends qemu-system-x86 bubblewrap dbus-user-session openssh-client >/dev/null
+dpkg -x "$root/root/omerta.deb" "$root/root/unpacked"
+omerta=$root/root/unpacked/usr/share/omerta/omerta
+[ -d "$root/root/prepared" ] || "$omerta" node init --data "$root/root/prepared" >/dev/null
+"$omerta" machine image make --data "$root/root/prepared"
 cp "$here/service-trial.sh" "$root/root/trial.sh"
 cat >"$root/etc/systemd/system/trial.service" <<'END_OF_UNIT'
 [Service]
