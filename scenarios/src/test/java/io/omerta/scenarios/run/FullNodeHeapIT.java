@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The heap that simulated full nodes retain. */
@@ -89,12 +90,16 @@ class FullNodeHeapIT {
     }
 
     private static Scenario trading(int days) {
+        return trading(days, 48);
+    }
+
+    private static Scenario trading(int days, int perDay) {
         return HeapEstimateTest.benchmark(
                 "network.nodes=2",
                 "network.overlay={type: complete}",
                 "duration=" + days + " d",
-                "workload={type: sessions, sessions: " + 48 * days + ", interval: 30 min, amount: 0.1 cr,"
-                        + " balance: 1000 cr, session_duration: 30 s, metered: {grace: 1 d}}");
+                "workload={type: sessions, sessions: " + perDay * days + ", interval: " + 86_400 / perDay
+                        + " s, amount: 0.1 cr," + " balance: 1000 cr, session_duration: 30 s, metered: {grace: 1 d}}");
     }
 
     @Test
@@ -116,5 +121,19 @@ class FullNodeHeapIT {
         // So short a run is still filling the statement cache and the bounded tables against replay.
         double bytesEach = (late.heapBytes - early.heapBytes) / sessions;
         assertTrue(bytesEach < 5_000, bytesEach + " bytes for each session");
+    }
+
+    /** After 34 such days the caches and replay tables are full, and deposits are refunded as fast as they are made. */
+    @Test
+    @EnabledIfSystemProperty(named = "omerta.heap", matches = "long")
+    void onceCachesAreFullOnlyTheOutputGrows() throws Exception {
+        run(trading(1, 960));
+        Cost early = run(trading(34, 960));
+        Cost late = run(trading(42, 960));
+
+        double sessions = late.metrics.get("sessions.paid") - early.metrics.get("sessions.paid");
+        assertEquals(8 * 960, sessions, 50);
+        double bytesEach = (late.heapBytes - early.heapBytes) / sessions;
+        assertTrue(bytesEach < 200, bytesEach + " bytes for each session");
     }
 }
