@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 /**
  * Pulls one image by the OCI distribution specification, with token or basic authentication. It does not use the ORAS SDK, which in
  * version 0.7 follows redirects without limit, rejects challenges without a scope and fails when a private token expires during a pull.
+ * Nor does it use Jib 0.28, which reads manifests of any size and answers a storage server's challenge with the user's credentials.
  */
 public final class Registry {
     private static final String ACCEPTED = String.join(
