@@ -142,6 +142,10 @@ class ContainerMachineIT {
         assertEquals(
                 "it's $x=1|/srv/my app|/home/web|33|34 50|a\n",
                 run(List.of("ssh", "-F", "config", host, "\"$SHELL\" -c 'report a'")));
+        run(List.of("ssh", "-vv", "-E", "ssh.log", "-F", "config", host, "true"));
+        assertTrue(
+                Files.readString(folder.resolve("ssh.log")).contains("open confirm rwindow 1048576"),
+                "uploads stall on a small SSH window");
         run(List.of("scp", "-s", "-F", "config", "file", host + ":sent"));
         LocalNetwork.Result copy = machine("copy", file.toString(), id + ":renamed.txt");
         copy.succeeded();

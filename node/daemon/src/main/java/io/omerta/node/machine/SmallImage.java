@@ -41,9 +41,10 @@ public final class SmallImage {
     private static final List<String> DRIVERS =
             List.of("virtio_pci", "virtio_net", "virtio_rng", "virtio_blk", "squashfs", "overlay", "ext4");
 
+    /** With Dropbear's default window, an upload would advance by only 24 KiB a round trip. */
     private static final String INITTAB =
             """
-            ::respawn:/usr/sbin/dropbear -F -R -s -K 300 -p 22
+            ::respawn:/usr/sbin/dropbear -F -R -s -K 300 -W 1048576 -p 22
             ::ctrlaltdel:/bin/poweroff -f
             """;
 
