@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prints the CPU time per task on a real guest, and sends a large image between nodes with the launcher's heap. */
+/** Prints the CPU time per task on a real guest, and sends a large image and input between nodes with the launcher's heap. */
 @EnabledIfSystemProperty(named = "omerta.machines", matches = "all")
 class JobCostsIT {
     private static final int TASKS = 30;
@@ -33,7 +33,7 @@ class JobCostsIT {
         Guests.qemu();
         network = new LocalNetwork(folder);
         network.create("ann", "init");
-        network.configure("ann", "{kind: qemu, count: 1, price: 0}");
+        network.configure("ann", "{kind: qemu, count: 1, price: 0, memory: 5GiB}");
         network.spawn("ann", omerta("node start --data " + folder.resolve("ann")));
         network.create("bob", "join", network.invite("ann"));
         ClientTools.addSmallImage(network.folder("bob"));
@@ -117,5 +117,12 @@ class JobCostsIT {
         double before = cpuSeconds("java");
         assertEquals(expected, job("--count 1 --image large", "dd if=/dev/vda bs=1M skip=1023 | md5sum"));
         System.out.printf("1 GiB image: nodes %.0f CPU s%n", cpuSeconds("java") - before);
+    }
+
+    @Test
+    void anInputLargerThanTheHeapReachesTheGuest() throws Exception {
+        String expected = ClientTools.run(folder, "sh", "-c", "head -c 1G /dev/urandom >input; md5sum input");
+
+        assertEquals(expected, job("--count 1 --in ~/input --memory 5GiB", "md5sum input"));
     }
 }
