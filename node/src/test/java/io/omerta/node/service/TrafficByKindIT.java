@@ -10,7 +10,6 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
-import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.Traffic;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.load.ScenarioLoader;
@@ -131,16 +130,18 @@ class TrafficByKindIT {
         pages.add(URI.create("http://" + http + "/metrics"));
     }
 
-    /** Each look wakes the node, which then fires its due timers. */
+    /** Each question wakes the node, which then fires its due timers. */
     private boolean isAllDelivered() {
         long underWay = 0;
+        boolean waitsForDisk = false;
         for (RunningNode node : nodes) {
-            node.look(Peer::chain);
+            waitsForDisk |=
+                    node.peer().heldMessages().exceptionally(restarting -> 1).join() > 0;
             node.troubles(); // reads the clock; otherwise the node takes a silent minute for a suspend
             underWay += messages(node.peer().traffic().sent())
                     - messages(node.peer().traffic().received());
         }
-        return underWay == 0;
+        return underWay == 0 && !waitsForDisk;
     }
 
     /** Its requests may still wait for the disk, and the next step of the clock would repeat them. */

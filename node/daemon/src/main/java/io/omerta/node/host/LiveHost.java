@@ -176,6 +176,11 @@ public final class LiveHost implements AutoCloseable {
         return answer;
     }
 
+    /** The number of outgoing messages that wait for the journal to reach the disk. Fails as {@link #look} does. */
+    public CompletableFuture<Integer> heldMessages() {
+        return look(held::size);
+    }
+
     /** Inputs that wait. */
     public int waitingInputs() {
         synchronized (lock) {

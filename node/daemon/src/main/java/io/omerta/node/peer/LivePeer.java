@@ -458,6 +458,11 @@ public final class LivePeer implements AutoCloseable {
         return traffic;
     }
 
+    /** See {@link LiveHost#heldMessages}. They are not yet counted in {@link #traffic}. */
+    public CompletableFuture<Integer> heldMessages() {
+        return life.host().heldMessages();
+    }
+
     /** Inputs that wait. */
     public int waitingInputs() {
         return life.host().waitingInputs();
