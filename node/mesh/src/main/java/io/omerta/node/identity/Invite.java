@@ -14,6 +14,7 @@ import io.omerta.protocol.wire.ValueList;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt in whole seconds
  * @param terms when it ends and who vouches for it; null in invites of the first form, which had none
  * @param network what all members agree on; null in earlier invites
+ * @param appointment who the network's steward is; null if the invite does not say
  */
 public record Invite(
         NetworkKey key,
@@ -32,7 +34,8 @@ public record Invite(
         List<BootstrapPeer> bootstrap,
         Instant createdAt,
         @Nullable Terms terms,
-        @Nullable Agreed network) {
+        @Nullable Agreed network,
+        @Nullable Agreed appointment) {
     /**
      * What makes an invite whole.
      *
@@ -52,9 +55,21 @@ public record Invite(
 
     private static final HashDomain DOMAIN = HashDomain.of("omerta.invite");
     private static final HashDomain AGREED = HashDomain.of("omerta.invite.agreed");
+    private static final HashDomain STEWARD = HashDomain.of("omerta.invite.steward");
 
     public Invite {
         bootstrap = List.copyOf(bootstrap);
+    }
+
+    /** An invite that names no steward. */
+    public Invite(
+            NetworkKey key,
+            String networkName,
+            List<BootstrapPeer> bootstrap,
+            Instant createdAt,
+            @Nullable Terms terms,
+            @Nullable Agreed network) {
+        this(key, networkName, bootstrap, createdAt, terms, network, null);
     }
 
     /** An invite without what the members agree on. */
@@ -84,7 +99,7 @@ public record Invite(
                 bootstrap,
                 invite.createdAt(),
                 invite.terms(),
-                new Agreed(agreed, inviter.sign(statement(agreed, signature))));
+                new Agreed(agreed, inviter.sign(statement(AGREED, agreed, signature))));
     }
 
     /** An invite, signed by the member who makes it. Times are cut to whole seconds. */
@@ -101,21 +116,41 @@ public record Invite(
         return new Invite(key, networkName, bootstrap, created, new Terms(expires, inviter.peerId(), signature));
     }
 
+    /** This signed invite with the encoded appointment of the network's steward, which older programs ignore. */
+    public Invite withSteward(ByteString encoded, Signer inviter) {
+        Hash statement =
+                statement(STEWARD, encoded, Objects.requireNonNull(terms).signature());
+        return new Invite(
+                key, networkName, bootstrap, createdAt, terms, network, new Agreed(encoded, inviter.sign(statement)));
+    }
+
+    /** What {@link #withSteward} added. */
+    public Optional<ByteString> steward() {
+        return Optional.ofNullable(appointment).map(Agreed::terms);
+    }
+
     /** Whether nothing was changed since its inviter signed it; true of the first form, which is not signed. */
     boolean isIntact() {
         if (terms == null) {
-            return network == null;
+            return network == null && appointment == null;
         }
         Ed25519Verifier verifier = new Ed25519Verifier(1);
         Hash statement = statement(key, networkName, bootstrap, createdAt, terms.expiresAt(), terms.inviter());
         return verifier.verify(terms.inviter(), statement, terms.signature())
                 && (network == null
                         || verifier.verify(
-                                terms.inviter(), statement(network.terms(), terms.signature()), network.signature()));
+                                terms.inviter(),
+                                statement(AGREED, network.terms(), terms.signature()),
+                                network.signature()))
+                && (appointment == null
+                        || verifier.verify(
+                                terms.inviter(),
+                                statement(STEWARD, appointment.terms(), terms.signature()),
+                                appointment.signature()));
     }
 
-    private static Hash statement(ByteString agreed, Signature invite) {
-        return new Sha256Hasher().hash(AGREED, ValueList.of(agreed, invite));
+    private static Hash statement(HashDomain domain, ByteString agreed, Signature invite) {
+        return new Sha256Hasher().hash(domain, ValueList.of(agreed, invite));
     }
 
     private static Hash statement(

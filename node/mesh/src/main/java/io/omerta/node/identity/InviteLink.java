@@ -47,13 +47,8 @@ public final class InviteLink {
                     "signature",
                     Base64.getEncoder().encodeToString(terms.signature().toByteArray()));
         }
-        Invite.Agreed network = invite.network();
-        if (network != null) {
-            root.put("terms", Base64.getEncoder().encodeToString(network.terms().toByteArray()));
-            root.put(
-                    "termsSignature",
-                    Base64.getEncoder().encodeToString(network.signature().toByteArray()));
-        }
+        put(root, "terms", invite.network());
+        put(root, "steward", invite.appointment());
         try {
             return PREFIX + Base64.getEncoder().encodeToString(JSON.writeValueAsBytes(root));
         } catch (JsonProcessingException e) {
@@ -113,7 +108,8 @@ public final class InviteLink {
                     bootstrap,
                     Instant.parse(text(root, "createdAt")),
                     terms(root),
-                    network(root));
+                    signed(root, "terms"),
+                    signed(root, "steward"));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new InvalidIdentityException("the invite is damaged; ask for it again");
         }
@@ -129,13 +125,22 @@ public final class InviteLink {
                 Signature.of(Base64.getDecoder().decode(text(root, "signature"))));
     }
 
-    private static Invite.@Nullable Agreed network(JsonNode root) {
-        if (!root.has("terms") && !root.has("termsSignature")) {
+    private static void put(ObjectNode root, String name, Invite.@Nullable Agreed part) {
+        if (part != null) {
+            root.put(name, Base64.getEncoder().encodeToString(part.terms().toByteArray()));
+            root.put(
+                    name + "Signature",
+                    Base64.getEncoder().encodeToString(part.signature().toByteArray()));
+        }
+    }
+
+    private static Invite.@Nullable Agreed signed(JsonNode root, String name) {
+        if (!root.has(name) && !root.has(name + "Signature")) {
             return null;
         }
         return new Invite.Agreed(
-                ByteString.of(Base64.getDecoder().decode(text(root, "terms"))),
-                Signature.of(Base64.getDecoder().decode(text(root, "termsSignature"))));
+                ByteString.of(Base64.getDecoder().decode(text(root, name))),
+                Signature.of(Base64.getDecoder().decode(text(root, name + "Signature"))));
     }
 
     private static String text(JsonNode root, String name) {

@@ -312,7 +312,7 @@ final class Connection {
     /** Sends something to where the peer may be, so that a router lets in what comes from there. */
     void probe(InetSocketAddress address) {
         context.contacts.add(address);
-        frames.ping(address, context.randomLong(), 0);
+        frames.ping(address, context.randomLong());
     }
 
     /** There is a way through a relay. */
@@ -329,17 +329,6 @@ final class Connection {
         boolean accepted = outbox.offer(message[0], message, now);
         flush(now);
         return accepted;
-    }
-
-    /** Sends a datagram of the bulk channel at once, or gives false if it cannot be. */
-    boolean sendBulk(int channel, ByteBuffer content) {
-        InetSocketAddress address = path.address();
-        return up && address != null && frames.bulk(address, channel, content, path.bytesMax());
-    }
-
-    /** Longest content of a datagram of the bulk channel. */
-    int bulkBytesMax() {
-        return frames.bulkBytesMax(path.bytesMax());
     }
 
     private void flush(long now) {

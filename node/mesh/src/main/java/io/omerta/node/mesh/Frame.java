@@ -17,7 +17,7 @@ final class Frame {
     /** What has arrived of messages. */
     static final byte RECEIPTS = 4;
 
-    /** A channel of two bytes; the rest of the datagram is its content. */
+    /** Reserved for older versions; the rest of the datagram is ignored. */
     static final byte BULK = 5;
 
     /** The sender goes away. */

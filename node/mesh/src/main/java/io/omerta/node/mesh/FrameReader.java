@@ -42,7 +42,7 @@ final class FrameReader {
 
     private boolean readOne(ByteBuffer content, InetSocketAddress from, long now) {
         switch (content.get()) {
-            case Frame.PADDING -> content.position(content.limit());
+            case Frame.PADDING, Frame.BULK -> content.position(content.limit());
             case Frame.PING -> {
                 if (content.remaining() < Long.BYTES) {
                     return false;
@@ -66,14 +66,6 @@ final class FrameReader {
             }
             case Frame.RECEIPTS -> {
                 return outbox.acknowledged(content, now);
-            }
-            case Frame.BULK -> {
-                if (content.remaining() < Short.BYTES) {
-                    return false;
-                }
-                int channel = Short.toUnsignedInt(content.getShort());
-                context.effects.receivedBulk(connection.peer, channel, content.slice());
-                content.position(content.limit());
             }
             case Frame.TWIN -> {
                 if (content.remaining() < Long.BYTES) {

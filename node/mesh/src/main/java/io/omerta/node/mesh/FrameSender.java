@@ -20,16 +20,11 @@ final class FrameSender {
         context.send(to, context.datagram, session.seal(context.datagram, datagram.position()));
     }
 
-    /** @param bytes length of the datagram, or 0 for one without padding */
-    void ping(InetSocketAddress to, long token, int bytes) {
+    void ping(InetSocketAddress to, long token) {
         Session session = sessions.current();
         if (session != null) {
-            ByteBuffer datagram = Session.begin(context.datagram, Math.max(bytes, Datagram.BYTES_SAFE));
-            datagram.put(Frame.PING).putLong(token);
-            if (bytes > 0) {
-                datagram.put(new byte[datagram.remaining()]);
-            }
-            transmit(session, datagram, to);
+            ByteBuffer datagram = Session.begin(context.datagram, Datagram.BYTES_SAFE);
+            transmit(session, datagram.put(Frame.PING).putLong(token), to);
         }
     }
 
@@ -69,28 +64,6 @@ final class FrameSender {
             }
             transmit(session, datagram, to);
         }
-    }
-
-    /**
-     * Sends a datagram of the bulk channel.
-     *
-     * @param bytesMax longest datagram
-     * @return whether there was a session, and room for it
-     */
-    boolean bulk(InetSocketAddress to, int channel, ByteBuffer content, int bytesMax) {
-        Session session = sessions.current();
-        ByteBuffer datagram = Session.begin(context.datagram, bytesMax);
-        if (session == null || datagram.remaining() < 1 + Short.BYTES + content.remaining()) {
-            return false;
-        }
-        datagram.put(Frame.BULK).putShort((short) channel).put(content);
-        transmit(session, datagram, to);
-        return true;
-    }
-
-    /** Longest content of a datagram of the bulk channel. */
-    int bulkBytesMax(int bytesMax) {
-        return Session.begin(context.datagram, bytesMax).remaining() - 1 - Short.BYTES;
     }
 
     /** Tells a peer that another node has its identity, too. */

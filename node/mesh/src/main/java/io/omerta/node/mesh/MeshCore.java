@@ -6,7 +6,6 @@ import io.omerta.node.relay.RelayLimits;
 import io.omerta.protocol.wire.PeerId;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -160,19 +159,6 @@ public final class MeshCore {
     /** Answers a request that {@link MeshEffects#requested} told of. */
     public boolean respond(long time, PeerId to, long request, byte[] content) {
         return queue(time, to, content, MessageKind.encode(MessageKind.RESPONSE, request, content));
-    }
-
-    /** Sends a datagram of the bulk channel at once and only once; gives false if it cannot be sent now. */
-    public boolean sendBulk(long time, PeerId to, int channel, ByteBuffer content) {
-        agenda.advance(time);
-        Connection connection = connections.get(to);
-        return connection != null && connection.sendBulk(channel, content);
-    }
-
-    /** Longest content of a datagram of the bulk channel to a peer now, or 0 if it is not connected. */
-    public int bulkBytesMax(PeerId peer) {
-        Connection connection = connections.get(peer);
-        return connection == null || !connection.isUp() ? 0 : connection.bulkBytesMax();
     }
 
     /** Longest message. */

@@ -2,7 +2,6 @@ package io.omerta.node.mesh;
 
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link MeshCore} wants done. It must not be called from within these methods. */
@@ -30,9 +29,6 @@ public interface MeshEffects {
      * @param roundTripNanos of the path to the peer, as far as is known
      */
     default void tunnelled(PeerId from, byte[] message, long roundTripNanos) {}
-
-    /** A datagram of the bulk channel arrived; it is valid during the call. */
-    void receivedBulk(PeerId from, int channel, ByteBuffer content);
 
     /**
      * A peer asks for something.

@@ -13,7 +13,7 @@ import java.util.List;
  * @param halfOpenMax how many handshakes of others may be unfinished
  * @param handshakesPerSecond how many handshakes of others are computed, some 0.7 ms each, and ten times that in a program that has just begun
  * @param handshakesPerSecondPerPrefix the same for one network of /24 (IPv4) or /56 (IPv6)
- * @param datagramBytesMax longest datagram that is tried on a path
+ * @param datagramBytesMax longest datagram that is accepted
  * @param relay what is carried for peers that cannot reach each other
  */
 public record MeshSettings(

@@ -3,7 +3,7 @@ package io.omerta.node.mesh;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** The way to a peer that is used: whether it works, how long its datagrams may be, and whether there is a better one. */
+/** The way to a peer that is used: whether it works, and whether there is a better one. */
 final class Path {
     /** How long the peer may take to answer after a change of this node's address. */
     private static final long PATIENCE_NANOS = 500_000_000;
@@ -13,7 +13,6 @@ final class Path {
     private final FrameSender frames;
     private final Reachability reachability;
     private final PeerLiveness pulse;
-    private final PathSize size;
 
     Path(MeshContext context, SessionPair sessions, FrameSender frames, Reachability reachability, PeerLiveness pulse) {
         this.context = context;
@@ -21,7 +20,6 @@ final class Path {
         this.frames = frames;
         this.reachability = reachability;
         this.pulse = pulse;
-        this.size = new PathSize(context.settings.datagramBytesMax());
     }
 
     /** Where it leads, or null if there is none yet. */
@@ -35,11 +33,6 @@ final class Path {
         return StandIn.isRoute(address());
     }
 
-    /** Longest datagram that is known to arrive. */
-    int bytesMax() {
-        return size.bytes();
-    }
-
     /** Uses an address that the peer has proved; gives false if it is used already. */
     boolean use(InetSocketAddress address) {
         if (address.equals(address())) {
@@ -47,7 +40,6 @@ final class Path {
         }
         reachability.use(address);
         pulse.restart();
-        size.reset();
         return true;
     }
 
@@ -60,7 +52,6 @@ final class Path {
 
     /** The peer has returned a token; gives whether that proves the address from which it came. */
     boolean isProvedBy(long token, InetSocketAddress from) {
-        size.answered(token);
         return reachability.isProved(token, from);
     }
 
@@ -68,7 +59,7 @@ final class Path {
         pulse.asked(now);
         InetSocketAddress address = address();
         if (address != null) {
-            frames.ping(address, context.randomLong(), 0);
+            frames.ping(address, context.randomLong());
             frames.offerQuickCipher(address);
         }
     }
@@ -76,18 +67,17 @@ final class Path {
     private void challenge(long now) {
         InetSocketAddress address = reachability.nextChallenge(now);
         if (address != null) {
-            frames.ping(address, reachability.token(), 0);
+            frames.ping(address, reachability.token());
         }
     }
 
     /** This node may have another address now: the peer is to see it at once. */
     void networkChanged(long now) {
-        size.reset();
         pulse.suspect(PATIENCE_NANOS, now);
         ping(now);
     }
 
-    /** Sends what is due to keep the path, to find a better one and to find out what it carries. */
+    /** Sends what is due to keep the path and to find a better one. */
     void tick(long now) {
         Session session = sessions.current();
         InetSocketAddress address = address();
@@ -100,12 +90,6 @@ final class Path {
         challenge(now);
         if (pulse.isDue(now)) {
             ping(now);
-        } else if (!pulse.isUnanswered()) {
-            long token = context.randomLong();
-            int bytes = size.next(token);
-            if (bytes > 0) {
-                frames.ping(address, token, bytes);
-            }
         }
     }
 

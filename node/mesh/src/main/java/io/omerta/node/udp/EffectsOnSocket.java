@@ -50,9 +50,6 @@ final class EffectsOnSocket implements MeshEffects {
     volatile RequestHandler requestHandler;
 
     @Nullable
-    volatile BulkHandler bulkHandler;
-
-    @Nullable
     volatile TunnelHandler tunnelHandler;
 
     /** @param opening opens a further socket, by its number */
@@ -116,14 +113,6 @@ final class EffectsOnSocket implements MeshEffects {
         TunnelHandler handler = tunnelHandler;
         if (handler != null) {
             handler.received(from, message, roundTripNanos);
-        }
-    }
-
-    @Override
-    public void receivedBulk(PeerId from, int channelNumber, ByteBuffer content) {
-        BulkHandler handler = bulkHandler;
-        if (handler != null) {
-            handler.received(from, channelNumber, content);
         }
     }
 

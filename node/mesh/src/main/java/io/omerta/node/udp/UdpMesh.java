@@ -220,11 +220,6 @@ public final class UdpMesh implements Link {
         effects.topics.put(topic, handler);
     }
 
-    /** Sets who is given the datagrams of the bulk channel; without it they are dropped. */
-    public void onBulk(BulkHandler handler) {
-        effects.bulkHandler = handler;
-    }
-
     /** Sets who is given the messages of tunnels; without it they are dropped. */
     public void onTunnel(TunnelHandler handler) {
         effects.tunnelHandler = handler;
@@ -237,20 +232,6 @@ public final class UdpMesh implements Link {
      */
     public void sendTunnelled(PeerId to, byte[] message) {
         handOver(message.length, () -> core.sendTunnelled(now(), to, message));
-    }
-
-    /**
-     * Sends a datagram of the bulk channel once, or drops it if the peer is not connected, the socket is full or it is longer
-     * than the path allows.
-     *
-     * @param content not changed afterwards
-     */
-    public void sendBulk(PeerId to, int channelNumber, ByteBuffer content) {
-        handOver(content.remaining(), () -> {
-            if (channel.isWritable()) {
-                core.sendBulk(now(), to, channelNumber, content);
-            }
-        });
     }
 
     /** Begins to look for further members that may answer at given addresses. */

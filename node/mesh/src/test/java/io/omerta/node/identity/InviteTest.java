@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.noise.StaticKey;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.KeyPair;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -142,5 +144,29 @@ class InviteTest {
                 invite.terms(),
                 new Invite.Agreed(ByteString.of(new byte[] {1, 2, 4}), network.signature()));
         assertThrows(InvalidIdentityException.class, () -> InviteLink.parse(InviteLink.of(changed), NOW));
+    }
+
+    @Test
+    void theStewardIsSignedApartFromTheTerms() {
+        Signer signer = new Identity(KeyPair.ofPrivateKey(new byte[32]), StaticKey.ofPrivateKey(new byte[32])).signer();
+        ByteString steward = ByteString.of(new byte[] {2});
+        Invite plain = Invite.create(
+                new NetworkKey(new byte[32]),
+                "n",
+                List.of(),
+                Instant.EPOCH,
+                Instant.EPOCH,
+                signer,
+                ByteString.of(new byte[1]));
+        assertEquals(
+                Optional.empty(),
+                InviteLink.parse(InviteLink.of(plain), Instant.EPOCH).steward());
+        assertEquals(
+                Optional.of(steward),
+                InviteLink.parse(InviteLink.of(plain.withSteward(steward, signer)), Instant.EPOCH)
+                        .steward());
+        String swapped = InviteLink.of(new Invite(
+                plain.key(), "n", List.of(), Instant.EPOCH, plain.terms(), plain.network(), plain.network()));
+        assertThrows(InvalidIdentityException.class, () -> InviteLink.parse(swapped, Instant.EPOCH));
     }
 }

@@ -61,7 +61,6 @@ class AttackTest {
     @Test
     void replayingEverythingFromElsewhereChangesNothing() {
         connect();
-        a.core.sendBulk(network.now(), b.id(), 1, ByteBuffer.allocate(10));
         for (int i = 0; i < 5; i++) {
             a.send(b, new byte[3000]);
             network.runFor(30 * SECOND); // long enough for new keys, hence for a hello to a known peer
@@ -74,7 +73,7 @@ class AttackTest {
         }
         network.runFor(20 * SECOND);
         assertEquals(5, b.received.size());
-        assertEquals(1, b.bulk.size());
+        assertTrue(b.core.drops(Drop.REPLAYED) > 0);
         assertEquals(path, b.core.path(a.id()));
         assertEquals(List.of(a.id()), b.joined);
         assertEquals(List.of(), b.left);

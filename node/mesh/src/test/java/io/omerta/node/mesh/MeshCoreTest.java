@@ -128,22 +128,6 @@ class MeshCoreTest {
     }
 
     @Test
-    void theBulkChannelCarriesLongerDatagramsOnceThePathIsKnown() {
-        SimulatedNode a = SimulatedNode.at(network, 1);
-        SimulatedNode b = SimulatedNode.at(network, 2);
-        connect(a, b);
-        int before = a.core.bulkBytesMax(b.id());
-        network.runFor(10 * SECOND);
-        int after = a.core.bulkBytesMax(b.id());
-        assertEquals(1200 - 1452, before - after);
-        assertTrue(a.core.sendBulk(network.now(), b.id(), 5, ByteBuffer.allocate(after)));
-        assertFalse(a.core.sendBulk(network.now(), b.id(), 5, ByteBuffer.allocate(after + 1)));
-        network.runFor(SECOND);
-        assertEquals(1, b.bulk.size());
-        assertEquals(after, b.bulk.get(0).length);
-    }
-
-    @Test
     void keysAreRenewedWhileMessagesFlow() {
         SimulatedNode a = SimulatedNode.at(network, 1);
         SimulatedNode b = SimulatedNode.at(network, 2);
@@ -394,12 +378,13 @@ class MeshCoreTest {
         connect(a, b);
         network.capture(true);
         network.swallow(datagram -> true);
-        assertTrue(a.core.sendBulk(network.now(), b.id(), 1, ByteBuffer.allocate(4)));
+        assertTrue(a.send(b, new byte[4]));
         SimulatedNetwork.Captured late = network.captured().get(0);
         network.swallow(datagram -> false);
         network.runFor(lateSeconds * SECOND);
+        long dropped = b.core.drops(Drop.UNKNOWN_SESSION);
         network.inject(late.from(), late.to(), late.content());
         network.runFor(SECOND);
-        assertEquals(taken, b.bulk.size());
+        assertEquals(1 - taken, b.core.drops(Drop.UNKNOWN_SESSION) - dropped);
     }
 }

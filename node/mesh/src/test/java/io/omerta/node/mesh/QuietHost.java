@@ -2,7 +2,6 @@ package io.omerta.node.mesh;
 
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -50,9 +49,6 @@ public final class QuietHost implements MeshEffects, Surroundings {
 
     @Override
     public void received(PeerId from, byte[] message) {}
-
-    @Override
-    public void receivedBulk(PeerId from, int channel, ByteBuffer content) {}
 
     @Override
     public void requested(PeerId from, long request, byte[] content) {}

@@ -89,6 +89,11 @@ public final class RawMember implements AutoCloseable {
         throw new IOException("the node does not answer");
     }
 
+    /** Sends the frame of type 5 that older versions knew. */
+    public void sendBulk() throws IOException {
+        seal(frames -> frames.put(Frame.BULK).putShort((short) 1).putLong(-1));
+    }
+
     /** Sends one datagram with the last byte of each of 50 messages of about a mebibyte. */
     public void beginLongMessages() throws IOException {
         seal(frames -> {

@@ -7,7 +7,6 @@ import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -35,7 +34,7 @@ final class SimulatedNode implements MeshEffects {
     private final MeshSettings settings;
     final List<Received> received = new ArrayList<>();
     final List<Tunnelled> tunnelled = new ArrayList<>();
-    final List<byte[]> bulk = new ArrayList<>();
+
     final List<PeerId> joined = new ArrayList<>();
     final List<PeerId> left = new ArrayList<>();
     final Map<Long, byte[]> responses = new LinkedHashMap<>();
@@ -257,13 +256,6 @@ final class SimulatedNode implements MeshEffects {
     @Override
     public void tunnelled(PeerId from, byte[] message, long roundTripNanos) {
         tunnelled.add(new Tunnelled(message, roundTripNanos));
-    }
-
-    @Override
-    public void receivedBulk(PeerId from, int channel, ByteBuffer content) {
-        byte[] bytes = new byte[content.remaining()];
-        content.get(bytes);
-        bulk.add(bytes);
     }
 
     @Override

@@ -19,7 +19,9 @@ import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.link.LinkListener;
+import io.omerta.node.mesh.Drop;
 import io.omerta.node.mesh.MeshSettings;
+import io.omerta.node.mesh.RawMember;
 import io.omerta.node.noise.StaticKey;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.wire.PeerId;
@@ -28,7 +30,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,7 +127,7 @@ class UdpMeshTest {
     }
 
     @Test
-    void messagesRequestsAndBulkDatagramsCrossRealSockets() throws Exception {
+    void messagesAndRequestsCrossRealSockets() throws Exception {
         Events first = new Events();
         Events second = new Events();
         UdpMesh a = open(1, 0, first, null);
@@ -143,11 +144,6 @@ class UdpMeshTest {
         byte[] answer = b.request(identity(1).peerId(), new byte[] {41}, Duration.ofSeconds(PATIENCE_SECONDS))
                 .get();
         assertArrayEquals(new byte[] {42}, answer);
-
-        BlockingQueue<Integer> bulk = new LinkedBlockingQueue<>();
-        a.onBulk((from, channel, content) -> bulk.add(channel + content.remaining()));
-        b.sendBulk(identity(1).peerId(), 1000, ByteBuffer.allocate(500));
-        assertEquals(1500, next(bulk));
 
         assertEquals(1, a.status().get().peers().size());
         b.close();
@@ -248,5 +244,15 @@ class UdpMeshTest {
                 .getMessage();
         assertEquals(1, message.lines().count());
         assertTrue(message.contains(":" + a.port()) && message.contains("another program uses the port"), message);
+    }
+
+    @Test
+    void bulkFramesOfOlderVersionsAreIgnored() throws Exception {
+        UdpMesh mesh = open(1, 0, new Events(), null);
+        try (RawMember older = new RawMember(2, NETWORK, mesh.port())) {
+            older.sendBulk();
+            older.awaitPong();
+        }
+        assertEquals(0, mesh.status().get().drops().get(Drop.MALFORMED));
     }
 }

@@ -16,9 +16,7 @@ public final class MeshFigures {
         if (chosen.size() < 2 || chosen.contains("handshake")) {
             HandshakeFigures.measure();
         }
-        if (chosen.size() < 2 || chosen.contains("bulk")) {
-            BulkFigures.measure();
-        }
+
         if (chosen.size() < 2 || chosen.contains("stream")) {
             StreamFigures.measure();
         }
