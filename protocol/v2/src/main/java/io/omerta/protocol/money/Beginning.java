@@ -23,11 +23,7 @@ public enum Beginning {
      */
     public static Beginning of(Hash id, Books books, Settled mine, boolean relied, Belief belief) {
         MoneyLock lock = books.lock(id).orElse(null);
-        if (lock == null
-                || belief.isExcluded(lock.account())
-                || !books.isWhole(id)
-                || mine.freeAfterMicros(id) < 0
-                || books.hasRival(id) && !relied) {
+        if (lock == null || Decline.of(lock, books, mine, relied, belief).isPresent()) {
             return NEVER;
         }
         return relied ? AT_ONCE : byBelief(lock, books, belief);
@@ -35,9 +31,7 @@ public enum Beginning {
 
     /** Decides about a lock that would come now, as it was asked for. */
     public static Beginning ofNew(MoneyLock next, Books books, Settled mine, Belief belief) {
-        return belief.isExcluded(next.account()) || books.isFollowed(next) || books.freeWithMicros(next, mine) < 0
-                ? NEVER
-                : byBelief(next, books, belief);
+        return Decline.ofNew(next, books, mine, belief).isPresent() ? NEVER : byBelief(next, books, belief);
     }
 
     private static Beginning byBelief(MoneyLock lock, Books books, Belief belief) {

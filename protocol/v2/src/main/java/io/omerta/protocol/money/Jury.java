@@ -2,8 +2,10 @@ package io.omerta.protocol.money;
 
 import io.omerta.protocol.wire.PeerId;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -11,9 +13,9 @@ import java.util.function.Predicate;
  * tells those who wake later: so a payment reaches peers that never meet anybody who saw it.
  *
  * @param beliefMicros in each of them
- * @param companions how many must have answered: as many as it takes to be awake
+ * @param companions how many must have answered
  * @param isWeighed false without {@link MoneyRule#WEIGHT}: then any one yes decides
- * @param anchors those whose common yes needs no further answers; mostly none
+ * @param anchors the yes of any of them meets the head count
  */
 public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWeighed, List<PeerId> anchors) {
 
@@ -48,11 +50,39 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWei
 
     /**
      * Whether those who say yes are believed for more than those who say no, and are a fifth of the whole jury. One voice
-     * alone decides only where a peer has one companion, or one anchor.
+     * alone decides only if the head count is one, or if it is an anchor's.
      *
      * @param isNo of an answer that is no yes; one that is neither abstains
      */
     public <T> boolean finds(Map<PeerId, T> answers, Predicate<T> isYes, Predicate<T> isNo) {
+        Set<PeerId> agreeing = new LinkedHashSet<>();
+        long yes = 0;
+        long no = 0;
+        int answered = 0;
+
+        for (Map.Entry<PeerId, Long> member : beliefMicros.entrySet()) {
+            T answer = answers.get(member.getKey());
+            if (answer != null) {
+                answered++;
+                if (isYes.test(answer)) {
+                    yes += member.getValue();
+                    agreeing.add(member.getKey());
+                } else if (isNo.test(answer)) {
+                    no += member.getValue();
+                }
+            }
+        }
+        int voices = agreeing.size();
+        if (!isWeighed) {
+            return voices > 0;
+        }
+        boolean areEnough = (answered >= companions && voices >= Math.min(2, companions))
+                || agreeing.stream().anyMatch(anchors::contains);
+        return areEnough && yes > no && isFifth(agreeing);
+    }
+
+    /** Whether these peers hold at least a fifth of the jury's weight. */
+    public boolean isFifth(Set<PeerId> peers) {
         long seat = Math.max(
                 SEAT_MICROS,
                 beliefMicros.values().stream()
@@ -62,31 +92,11 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWei
                         .orElse(0L));
         long seated = 0;
         long all = 0;
-        long yes = 0;
-        long no = 0;
-        int answered = 0;
-        int voices = 0;
-        int anchorVoices = 0;
         for (Map.Entry<PeerId, Long> member : beliefMicros.entrySet()) {
-            all += Math.min(seat, member.getValue());
-            T answer = answers.get(member.getKey());
-            if (answer != null) {
-                answered++;
-                if (isYes.test(answer)) {
-                    yes += member.getValue();
-                    voices++;
-                    anchorVoices += anchors.contains(member.getKey()) ? 1 : 0;
-                    seated += Math.min(seat, member.getValue());
-                } else if (isNo.test(answer)) {
-                    no += member.getValue();
-                }
-            }
+            long weight = Math.min(seat, member.getValue());
+            all += weight;
+            seated += peers.contains(member.getKey()) ? weight : 0;
         }
-        if (!isWeighed) {
-            return voices > 0;
-        }
-        boolean areEnough = (answered >= companions && voices >= Math.min(2, companions))
-                || (anchorVoices > 0 && anchorVoices == anchors.size());
-        return areEnough && yes > no && PARTS * seated >= all;
+        return seated > 0 && PARTS * seated >= all;
     }
 }

@@ -59,7 +59,17 @@ public enum MoneyRule {
     /** Witnesses are chosen among peers that answer; otherwise among all neighbours. */
     PRESENCE,
     /** Only trusted neighbours' clocks are compared with the node's own. */
-    TRUSTED_CLOCKS;
+    TRUSTED_CLOCKS,
+    /** A juror that has missed a lock abstains; otherwise it counts as a no. */
+    ABSTAIN,
+    /** A provider refuses a rental with less grace than an honest consumer gives. */
+    MINIMUM_GRACE,
+    /** Unpaid service stays at risk with its consumer; otherwise the trust returns after 30 days. */
+    LASTING_LOSS,
+    /** One trusted or listed neighbour keeps a node online; otherwise it needs three trusted ones. */
+    KNOWN_NEIGHBOUR,
+    /** Income that a fifth of the jury disputes is spent only on the owner's order. */
+    DISPUTED_INCOME;
 
     /** All of them. */
     public static final Set<MoneyRule> ALL = Collections.unmodifiableSet(EnumSet.allOf(MoneyRule.class));

@@ -44,7 +44,7 @@ class JuryTest {
     }
 
     @Test
-    void theYesOfAllAnchorsNeedsNoFurtherAnswersButMustOutweighTheOthers() {
+    void theYesOfOneAnchorNeedsNoFurtherAnswersButMustOutweighTheOthers() {
         Map<PeerId, Long> belief = Map.of(peer(1), 20L, peer(2), 20L, peer(3), 50L);
         Jury one = new Jury(belief, 3, true).anchoredBy(List.of(peer(1)));
         Jury two = one.anchoredBy(List.of(peer(1), peer(2)));
@@ -52,6 +52,6 @@ class JuryTest {
         assertTrue(one.finds(Map.of(peer(1), true), yes -> yes, any -> true));
         assertFalse(one.finds(Map.of(peer(3), true), yes -> yes, any -> true));
         assertFalse(one.finds(Map.of(peer(1), true, peer(3), false), yes -> yes, any -> true));
-        assertFalse(two.finds(Map.of(peer(1), true), yes -> yes, any -> true));
+        assertTrue(two.finds(Map.of(peer(1), true), yes -> yes, any -> true));
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a peer learns what happened while it slept: whom it asks about what and when, and what its books take from the answers. Locks
  * of the last day come by gossip, and an {@link Inquiry} finds what became of them; for older ones there are {@link ToldBalances}.
- * A peer that was always awake takes nothing from anybody.
+ * Every node also compares all balances once a day.
  */
 final class CatchingUp {
 
@@ -56,6 +56,7 @@ final class CatchingUp {
     private long tickedSeconds;
     private long backSeconds;
     private long sweptSeconds;
+    private long comparedSeconds;
     private long longestNapSeconds;
     private int turn;
 
@@ -64,6 +65,7 @@ final class CatchingUp {
         this.hearing = hearing;
         this.inquiry = new Inquiry(node.books());
         this.balances = new ToldBalances(node, hearing);
+        this.comparedSeconds = node.setup().fromMillis() / 1000;
     }
 
     /** The peer is awake, and last was so long ago; the first time, the money of the network is so old. */
@@ -141,6 +143,7 @@ final class CatchingUp {
             asked = null;
             countVotes();
             Jury jury = node.jury();
+            node.disputes().decide(jury);
             Map<Hash, Word> adopted = inquiry.decide(jury);
             adopted.keySet().forEach(this::record);
             // Balances are compared only once locks explain nothing more.
@@ -154,6 +157,12 @@ final class CatchingUp {
             doubt(node.identity().peerId());
             survey(Stream.concat(node.books().accounts(), node.presence().neighbours().stream()));
         }
+        if (now - comparedSeconds >= MoneyTerms.DAY
+                && node.terms().has(MoneyRule.VOUCH)
+                && node.terms().has(MoneyRule.KNOWN_NEIGHBOUR)) {
+            comparedSeconds = now;
+            balances.compareAll();
+        }
     }
 
     /** What to ask now, if anything. */
@@ -164,7 +173,7 @@ final class CatchingUp {
         }
         boolean isJustBack = now - backSeconds <= GOSSIP_SECONDS;
         dueSeconds = isJustBack ? now : now + AGAIN_SECONDS;
-        List<MoneyLock> locks = locks();
+        List<Hash> locks = locks();
         // After a short nap its own hour settles most of what seems to lack.
         boolean compares = !isJustBack && (hasGap() || now - backSeconds > MoneyTerms.HOUR + AGAIN_SECONDS);
         doubted = compares ? balances.next(ASKED_MAX - 1) : List.of();
@@ -183,24 +192,32 @@ final class CatchingUp {
                         doubted.stream(), Stream.of(node.identity().peerId()))
                 .distinct()
                 .toList();
-        asked = new Question(members, locks.stream().map(MoneyLock::id).toList(), accounts);
+        asked = new Question(members, locks, accounts);
         askedSeconds = now;
         votes.clear();
         return Optional.of(asked);
     }
 
     /** First those that it would serve for; the others in turns, so that none stands in the way for ever. */
-    private List<MoneyLock> locks() {
+    private List<Hash> locks() {
         List<MoneyLock> missed = new ArrayList<>(inquiry.open());
         if (missed.size() > ASKED_MAX) {
             Collections.rotate(missed, -turn);
             turn = (turn + ASKED_MAX) % missed.size();
         }
-        return Stream.of(node.dealings().unrelied(), missed, node.dealings().unconfirmed())
+        return Stream.of(
+                        ids(node.dealings().unrelied()),
+                        node.disputes().toAsk(),
+                        ids(missed),
+                        ids(node.dealings().unconfirmed()))
                 .flatMap(List::stream)
                 .distinct()
                 .limit(ASKED_MAX)
                 .toList();
+    }
+
+    private static List<Hash> ids(List<MoneyLock> locks) {
+        return locks.stream().map(MoneyLock::id).toList();
     }
 
     /**
@@ -218,6 +235,9 @@ final class CatchingUp {
         for (Hash lock : asked.locks()) {
             inquiry.hear(witness, lock, words.get(lock), counted.containsKey(lock));
             vote.put(lock, words.containsKey(lock) ? Optional.ofNullable(counted.get(lock)) : Optional.of(false));
+            if (counted.getOrDefault(lock, false)) {
+                node.disputes().confirmedBy(witness, lock);
+            }
         }
         votes.put(witness, vote);
         told.forEach((account, balance) -> balances.hear(witness, account, balance));

@@ -3,6 +3,7 @@ package io.omerta.protocol.money.node;
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Belief;
+import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
@@ -40,6 +41,9 @@ final class Dealings {
 
     /** Those of them that may still pay more. The others are kept for weeks, and looked at once an hour. */
     private final Set<Hash> open = new LinkedHashSet<>();
+
+    /** Accounts of the ledger that have signed conflicting locks. */
+    private final Set<PeerId> doubleSpenders = new LinkedHashSet<>();
 
     private final Spending spending = new Spending();
     private final MoneyNode node;
@@ -120,6 +124,7 @@ final class Dealings {
         node.evidence().convict(about.lock, StatementReader.totals(statement));
         if (contradicts && StatementReader.isLock(statement)) {
             node.exclude(about.lock.account());
+            doubleSpenders.add(about.lock.account());
             List<PeerId> signers = StatementReader.signers(statement);
             for (MoneyLock rival : node.books().rivals(about.lock)) {
                 Held other = node.held(rival.id());
@@ -211,6 +216,20 @@ final class Dealings {
         return locks;
     }
 
+    /** Confirmed payments to this node by accounts that have signed conflicting locks. */
+    List<MoneyLock> contestedIncome() {
+        if (doubleSpenders.isEmpty()) {
+            return List.of();
+        }
+        Settled own = node.books().own();
+        return notedMicros.keySet().stream()
+                .flatMap(id -> node.books().lock(id).stream())
+                .filter(lock -> doubleSpenders.contains(lock.account())
+                        && lock.provider().equals(node.identity().peerId()))
+                .filter(lock -> own.counts(lock.id()) && own.paidMicros(lock.id()) > 0)
+                .toList();
+    }
+
     private boolean isPaidAhead(Hash lock) {
         return node.belief().riskOf(lock).filter(Belief.Risk::isPaid).isPresent();
     }
@@ -271,14 +290,20 @@ final class Dealings {
         boolean relied = relies(lock, mine);
         Beginning beginning = Beginning.of(lock, node.books(), mine, relied, node.belief());
         Held held = node.held(lock);
-        if (beginning == Beginning.NEVER || held == null) {
+        if (held == null) {
             return beginning;
         }
+        if (beginning == Beginning.NEVER) {
+            return decline(
+                    held.lock,
+                    Decline.of(held.lock, node.books(), mine, relied, node.belief())
+                            .orElse(Decline.NOT_STARTED));
+        }
         if (node.books().followsRivals(held.lock)) {
-            return Beginning.NEVER; // a liar is excluded only if it was believed
+            return decline(held.lock, Decline.EARLIER_CONFLICT); // a liar is excluded only if it was believed
         }
         if (!relied) {
-            return mayGoOn(held, mine) ? beginning : Beginning.NEVER;
+            return mayGoOn(held, mine) ? beginning : decline(held.lock, Decline.NO_TRUST_LEFT);
         }
         // Who has slept has little money that is firm, and depends on those whom it asks anyway.
         if (node.belief().risksLess(lock, held.lock.amountMicros())
@@ -309,11 +334,20 @@ final class Dealings {
     }
 
     Beginning wouldBegin(MoneyLock next) {
-        Beginning beginning = Beginning.ofNew(next, node.books(), node.mine(next.amountMicros()), node.belief());
-        if (beginning == Beginning.NEVER) {
+        Settled mine = node.mine(next.amountMicros());
+        Optional<Decline> reason = Decline.ofNew(next, node.books(), mine, node.belief());
+        if (reason.isPresent()) {
             node.catchingUp().doubt(next.account());
+            return decline(next, reason.get());
         }
-        return node.books().followsRivals(next) ? Beginning.NEVER : beginning;
+        return node.books().followsRivals(next)
+                ? decline(next, Decline.EARLIER_CONFLICT)
+                : Beginning.ofNew(next, node.books(), mine, node.belief());
+    }
+
+    private Beginning decline(MoneyLock lock, Decline reason) {
+        node.observer().declined(lock.account(), reason);
+        return Beginning.NEVER;
     }
 
     /**

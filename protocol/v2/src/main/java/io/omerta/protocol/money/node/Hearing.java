@@ -106,6 +106,10 @@ final class Hearing {
         return waiting.size();
     }
 
+    List<Statement> waitingLocks() {
+        return List.copyOf(waiting.locks());
+    }
+
     WaitingLines lines() {
         return lines;
     }

@@ -75,10 +75,26 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         RESUMED,
         /** The owner has named a peer as one to believe: 1; or has taken that back: 0. */
         NAMED,
-        /** For how many seconds of listening time an anchor has been silent. */
+        /** How long an anchor was silent. Older journals hold it; it is ignored. */
         SILENT,
         /** A lock before the one with which its account was opened, or a claim on it: held for gossip only. */
-        ANCESTOR
+        ANCESTOR,
+        /** What stays at risk with a consumer for service that it never paid, in a checkpoint. */
+        LOST,
+        /** The income from a lock that is disputed, with its payer and then the disputing jurors. */
+        DISPUTED,
+        /** The owner allows the disputed income from a lock to be spent. */
+        SPENDABLE,
+        /** The node was restored at that time; its earlier blocks are no later than the amount, in milliseconds. */
+        RESTORED,
+        /** The restore at that time has not recovered all that the node had signed. */
+        GAP,
+        /** A restored node has to ask these peers for its last lock: 0; or they have answered: 1. */
+        ASKED,
+        /** A restored node waits for no more answers: 1 if its owner has decided so. */
+        RELEASED,
+        /** A lock of this node's own account that others hold and its ledger lacks. */
+        MISSING
     }
 
     static final ByteString NOTHING = ByteString.of(new byte[0]);

@@ -71,7 +71,7 @@ final class MoneyJournal {
                 wakefulness.sleep();
                 node.reader().parse(entry.statement().toByteArray()).ifPresent(promises::recall);
             }
-            case KEPT, BEGUN, WITNESSED, CLOSED -> promises.restore(entry);
+            case KEPT, BEGUN, WITNESSED, CLOSED, RESTORED, GAP, ASKED, RELEASED, MISSING -> promises.restore(entry);
             case ADOPTED, CORRECTED -> node.catchingUp().restore(entry);
             case CARRIED, WAS_CARRIED -> carrying.take(entry);
             case UNCOVERED -> {
@@ -85,7 +85,9 @@ final class MoneyJournal {
                     node.foldAgain(entry.seconds());
                 }
             }
-            case NAMED, SILENT -> node.anchors().restore(entry);
+            case NAMED -> node.anchors().restore(entry);
+            case SILENT -> {}
+            case DISPUTED, SPENDABLE -> node.disputes().restore(entry);
             case BOUND -> lockSessions.restore(entry);
             case ASLEEP, AWAKE, ALIVE -> wakefulness.restore(entry);
             default -> node.dealings().restore(entry);
@@ -127,6 +129,7 @@ final class MoneyJournal {
         promises.checkpoint().forEach(add);
         node.dealings().checkpoint().forEach(add);
         node.anchors().checkpoint().forEach(add);
+        node.disputes().checkpoint().forEach(add);
         node.catchingUp().checkpoint().forEach(add);
         carrying.checkpoint().forEach(add);
         lockSessions.checkpoint().forEach(add);

@@ -418,8 +418,7 @@ public final class MoneyNatives {
         long aloneFrom = last.map(MoneyLock::aloneFromSeconds).orElse(0L);
         // Else witnesses who never sign would be in office for as long as the owner tries.
         List<PeerId> witnesses = last.filter(promises::isCompletedAlone).isPresent() ? List.of() : node.candidates();
-        long free = last.map(lock -> node.books().own().freeAfterMicros(lock.id()))
-                .orElseGet(() -> node.books().own().freeMicros(self));
+        long free = node.disputes().spendableMicros();
         MoneyTerms terms = node.terms();
         long cost = terms.stampMicros() + terms.feeMicros() * witnesses.size();
         // Who makes many locks in a row shows the newest: the others have been heard by now.

@@ -24,8 +24,10 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,8 @@ public final class MoneyNode {
     private final LockSessions lockSessions = new LockSessions(this);
     private final Presence presence;
     private final Anchors anchors = new Anchors(this);
+    private final KnownPeers known = new KnownPeers(this);
+    private final Disputes disputes = new Disputes(this);
     private final Exchange exchange;
     private final Wakefulness wakefulness;
     private final MoneyJournal journal;
@@ -141,6 +145,20 @@ public final class MoneyNode {
         anchors.name(peer, micros);
     }
 
+    /**
+     * Sets the identities on the network's member list. They are not journalled: the host sets them after each start.
+     *
+     * @param members must not change afterwards, so that simulated nodes can share one set
+     */
+    public void listMembers(Set<PeerId> members) {
+        known.list(members);
+    }
+
+    /** The owner allows the income that is {@link DisputedIncome disputed} now to be spent. */
+    public void releaseDisputed() {
+        disputes.release();
+    }
+
     /** Sets which locks add nothing to this peer's trust in the other side: a steward's portions are no trade. */
     public void exemptFromTrust(Predicate<Hash> locks) {
         dealings.exempt(locks);
@@ -195,7 +213,6 @@ public final class MoneyNode {
     public void tick(long nowMillis) {
         at(nowMillis);
         spreading.greet(nowMillis, !isAwake() || waiting() > 0);
-        anchors.tick();
         wakefulness.tick();
         books.advance(nowSeconds);
         boolean folds = nowSeconds - foldedSeconds >= MoneyTerms.HOUR;
@@ -271,6 +288,16 @@ public final class MoneyNode {
         return wakefulness.isAwake();
     }
 
+    /** Whether contact with these neighbours keeps this node online, if the clocks agree. */
+    public boolean isOnlineWith(Collection<PeerId> neighbours) {
+        return known.areEnough(neighbours);
+    }
+
+    /** Empty if the node is online, or will be at its next tick. */
+    public Optional<OfflineReason> whyOffline() {
+        return isAwake() ? Optional.empty() : known.whyOffline();
+    }
+
     /** How many statements of others wait until they may count. */
     public int waiting() {
         return hearing.waiting();
@@ -323,8 +350,10 @@ public final class MoneyNode {
     }
 
     Jury jury() {
-        return Jury.of(identity.peerId(), belief, wakefulness.companions(), nowSeconds)
-                .anchoredBy(anchors.required());
+        PeerId self = identity.peerId();
+        int heads = setup.isSmall() ? belief.othersBelieved(self, setup.companions(), nowSeconds) : setup.companions();
+        Jury jury = Jury.of(self, belief, heads, nowSeconds);
+        return known.needed() > 1 ? jury : jury.anchoredBy(anchors.all());
     }
 
     /**
@@ -400,6 +429,11 @@ public final class MoneyNode {
         return hearing.isWaiting(lock);
     }
 
+    /** The locks that wait outside the ledger. */
+    List<Statement> waitingLocks() {
+        return hearing.waitingLocks();
+    }
+
     CatchingUp catchingUp() {
         return catchingUp;
     }
@@ -455,6 +489,18 @@ public final class MoneyNode {
 
     boolean isRestoring() {
         return isRestoring;
+    }
+
+    MoneyObserver observer() {
+        return observer;
+    }
+
+    KnownPeers known() {
+        return known;
+    }
+
+    Disputes disputes() {
+        return disputes;
     }
 
     Anchors anchors() {

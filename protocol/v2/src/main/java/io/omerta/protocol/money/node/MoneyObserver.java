@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 
@@ -19,6 +20,9 @@ public interface MoneyObserver {
 
     /** A message from a neighbour carries a time that is far from this node's clock. */
     default void clockDiffers(PeerId neighbour) {}
+
+    /** This node does not serve a consumer, or stops serving it; told each time that a session asks. */
+    default void declined(PeerId consumer, Decline reason) {}
 
     /** Sees nothing. */
     static MoneyObserver none() {

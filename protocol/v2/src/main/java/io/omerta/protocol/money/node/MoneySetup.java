@@ -16,15 +16,16 @@ import java.util.stream.Stream;
  *
  * @param terms that all members of the network agree on
  * @param introducedMicros whom this peer believes from the start, and for how much: who invited it, and whom that one named
- * @param companions of how many believed neighbours it must hear to be awake
+ * @param companions how many jurors must answer
  * @param rateMicros price of an hour that it offers
  * @param isSmall whether the network may still be so small that a peer believes fewer than its companions: then these are enough,
- *     and so are its {@link Anchors}
+ *     and so is one of its {@link Anchors}
  * @param fromMillis from when on no lock of version 1 begins at this peer
  * @param carried what sessions of version 1 have changed of the grants
  * @param provenSeconds for how long it must have listened to a neighbour before that one becomes its witness
  * @param choices of its owner
  * @param storage where the host lets it keep statements
+ * @param neighbours how many trusted or listed neighbours keep it online; at most {@code companions} are needed
  */
 public record MoneySetup(
         MoneyTerms terms,
@@ -36,7 +37,8 @@ public record MoneySetup(
         CarriedBalances carried,
         long provenSeconds,
         MoneyChoices choices,
-        StatementStorage storage) {
+        StatementStorage storage,
+        int neighbours) {
     /** As many as it takes so that one liar among them does not decide what this peer hears. */
     public static final int COMPANIONS = 3;
 
@@ -64,7 +66,8 @@ public record MoneySetup(
                 carried,
                 provenSeconds,
                 choices,
-                StatementStorage.HEAP);
+                StatementStorage.HEAP,
+                1);
     }
 
     /** With the default choices. */
@@ -144,7 +147,8 @@ public record MoneySetup(
                 balances,
                 provenSeconds,
                 choices,
-                storage);
+                storage,
+                neighbours);
     }
 
     /** The same with statements kept elsewhere. */
@@ -159,7 +163,8 @@ public record MoneySetup(
                 carried,
                 provenSeconds,
                 choices,
-                other);
+                other,
+                neighbours);
     }
 
     /** The same with another proving time for witnesses than a day. */
@@ -174,10 +179,11 @@ public record MoneySetup(
                 carried,
                 seconds,
                 choices,
-                storage);
+                storage,
+                neighbours);
     }
 
-    /** The same with another number of trusted peers that make a node online; for experiments. */
+    /** The same with another head count of the jury; for experiments. With 0 a node is online even when it is alone. */
     public MoneySetup withCompanions(int count) {
         return new MoneySetup(
                 terms,
@@ -189,7 +195,24 @@ public record MoneySetup(
                 carried,
                 provenSeconds,
                 choices,
-                storage);
+                storage,
+                neighbours);
+    }
+
+    /** The same with another number of known neighbours that keep a node online; for experiments. */
+    public MoneySetup withNeighbours(int count) {
+        return new MoneySetup(
+                terms,
+                introducedMicros,
+                companions,
+                rateMicros,
+                isSmall,
+                fromMillis,
+                carried,
+                provenSeconds,
+                choices,
+                storage,
+                count);
     }
 
     /** The same in a network that changes from protocol v1 to v2 at this time. */
@@ -204,7 +227,8 @@ public record MoneySetup(
                 carried,
                 provenSeconds,
                 choices,
-                storage);
+                storage,
+                neighbours);
     }
 
     /**

@@ -8,25 +8,26 @@ import java.util.Optional;
 /**
  * What keeps a node from confirming payments, for its owner to act on.
  *
- * @param absentAnchors anchors that are silent and still required
- * @param departedAnchors anchors that have been silent for a day of listening time; any other trusted peer stands in for them
+ * @param absentAnchors anchors that are silent
  * @param refusedGrace the latest lock since the node started that a trusted peer has signed with a grace period which this node's
  *     terms do not allow: the two have different terms
  */
-public record MoneyWarnings(
-        List<PeerId> absentAnchors, List<PeerId> departedAnchors, Optional<MoneyLock> refusedGrace) {
+public record MoneyWarnings(List<PeerId> absentAnchors, Optional<MoneyLock> refusedGrace) {
     public MoneyWarnings {
         absentAnchors = List.copyOf(absentAnchors);
-        departedAnchors = List.copyOf(departedAnchors);
+    }
+
+    /** Always empty: no anchor is waited for. */
+    public List<PeerId> departedAnchors() {
+        return List.of();
     }
 
     public static MoneyWarnings of(MoneyNode node) {
         Anchors anchors = node.anchors();
         return new MoneyWarnings(
-                anchors.required().stream()
+                anchors.all().stream()
                         .filter(peer -> !node.presence().isThere(peer, node.nowSeconds()))
                         .toList(),
-                anchors.all().stream().filter(anchors::hasDeparted).toList(),
                 node.refusedGrace());
     }
 }

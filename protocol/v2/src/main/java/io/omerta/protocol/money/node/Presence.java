@@ -110,11 +110,6 @@ final class Presence {
                 || provenSeconds == 0 && !contacts.containsKey(witness) && answers(witness, nowSeconds);
     }
 
-    /** The listening time up to the last message; it never falls. */
-    long listeningSeconds() {
-        return listenedSeconds;
-    }
-
     /** A neighbour has said something. */
     void heard(Neighbour from, long itsSeconds, long nowSeconds) {
         Contact known = from.contact;
@@ -208,6 +203,13 @@ final class Presence {
     boolean isThere(PeerId peer, long nowSeconds) {
         Contact contact = contacts.get(peer);
         return contact != null && nowSeconds - contact.lastSeconds <= SILENCE_SECONDS;
+    }
+
+    /** The peers that {@link #isThere are there}. */
+    List<PeerId> present(long nowSeconds) {
+        return contacts.keySet().stream()
+                .filter(peer -> isThere(peer, nowSeconds))
+                .toList();
     }
 
     /**

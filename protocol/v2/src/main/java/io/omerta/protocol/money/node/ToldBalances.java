@@ -82,6 +82,9 @@ final class ToldBalances {
     /** Accounts that were asked about since the last long nap. */
     private final Set<PeerId> compared = new LinkedHashSet<>();
 
+    /** Accounts of the daily comparison that have had no place among the doubts yet. */
+    private final Set<PeerId> daily = new LinkedHashSet<>();
+
     /** Until then the ledger is known to be incomplete, since an account had to be opened. */
     private long rebuildsUntilSeconds;
 
@@ -149,6 +152,17 @@ final class ToldBalances {
 
     void slept(long napSeconds) {
         compared.clear();
+        watchUnclosed(napSeconds);
+        doubts.values().forEach(Doubt::renew);
+    }
+
+    /** Compares every account anew. A node that was online may still have been cut off, together with its neighbour. */
+    void compareAll() {
+        watchUnclosed(MoneyTerms.DAY);
+        node.books().accounts().limit(COMPARED_MAX).forEach(daily::add);
+    }
+
+    private void watchUnclosed(long napSeconds) {
         for (Held held : node.held().all()) {
             // Its claims may have come and gone meanwhile.
             if (!held.isClosed()
@@ -158,7 +172,6 @@ final class ToldBalances {
                 watch(held.lock.account(), node.nowSeconds());
             }
         }
-        doubts.values().forEach(Doubt::renew);
     }
 
     /** Notes an account that was not compared since the last long absence, as long as that leaves room for urgent ones. */
@@ -177,6 +190,9 @@ final class ToldBalances {
 
     /** The accounts whose turn it is. */
     List<PeerId> next(int most) {
+        for (Iterator<PeerId> all = daily.iterator(); all.hasNext() && doubts.size() < ACCOUNTS_MAX / 2; all.remove()) {
+            doubt(all.next());
+        }
         List<PeerId> due = doubts.entrySet().stream()
                 .filter(doubt -> doubt.getValue().restsUntilSeconds <= node.nowSeconds())
                 .map(Map.Entry::getKey)
@@ -349,7 +365,9 @@ final class ToldBalances {
 
     /** With a grace period, gossip brings all that a node has missed as a rule, and a difference is a lag that ends by itself. */
     private boolean isIncomplete() {
-        return node.terms().graceSecondsAt(node.nowSeconds()) == 0 || node.nowSeconds() < rebuildsUntilSeconds;
+        return (node.terms().graceSecondsAt(node.nowSeconds()) == 0
+                        && node.catchingUp().hasSlept())
+                || node.nowSeconds() < rebuildsUntilSeconds;
     }
 
     private boolean isDue(Doubt doubt, boolean isAwaited) {
@@ -357,12 +375,20 @@ final class ToldBalances {
         if (doubt.differenceMicros < 0) {
             return isIncomplete() || lasted >= LAG_SECONDS;
         }
-        // Money is added only after it was taken from its former owner. Attackers can prevent that, so the wait has a
-        // limit.
-        if (isAwaited || doubt.differenceMicros > node.books().unassignedMicros()) {
+        // Money is added only after it was taken from its former owner. Where locks are missing, attackers can
+        // prevent that, so the wait has a limit.
+        boolean exceedsSupply = doubt.differenceMicros > node.books().unassignedMicros();
+        if (exceedsSupply && !isIncomplete() && !lacksLocks()) {
+            return false;
+        }
+        if (isAwaited || exceedsSupply) {
             return lasted >= (isIncomplete() ? REST_SECONDS : 2 * LAG_SECONDS);
         }
         return isIncomplete() || doubt.watchedUntilSeconds > 0 || lasted >= LAG_SECONDS;
+    }
+
+    private boolean lacksLocks() {
+        return node.catchingUp().hasGap() && doubts.values().stream().anyMatch(doubt -> doubt.lacked != null);
     }
 
     void correct(MoneyEntry entry) {

@@ -1,11 +1,8 @@
 package io.omerta.protocol.money.node;
 
-import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
-import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToLongFunction;
 
 /** Whether this peer hears all there is to hear, and when it did: only hours that it was awake all through make anything count. */
 final class Wakefulness {
@@ -26,13 +23,10 @@ final class Wakefulness {
         return isAwake;
     }
 
-    /** Looks whether enough of those that are believed are there. */
+    /** Checks whether a known neighbour is there. */
     void tick() {
         long now = node.nowSeconds();
-        ToLongFunction<PeerId> weight = node.terms().has(MoneyRule.TRUSTED_CLOCKS) ? node::weightMicros : peer -> 1;
-        // The usual case first: it needs no look at anchors.
-        if (node.presence().isAwake(now, node.setup().companions(), weight)
-                || node.presence().isAwake(now, node.anchors().areThere() ? 0 : companions(), weight)) {
+        if (node.known().whyOffline().isEmpty()) {
             if (!isAwake) {
                 node.write(MoneyEntry.of(Kind.AWAKE, now, MoneyEntry.NOTHING));
                 wake(now);
@@ -49,15 +43,6 @@ final class Wakefulness {
             sleep();
             observer.awake(false);
         }
-    }
-
-    /** Of how many believed neighbours this peer must hear to be awake, and so many of a jury must answer, without its {@link Anchors}. */
-    int companions() {
-        MoneySetup setup = node.setup();
-        if (!setup.isSmall()) {
-            return setup.companions();
-        }
-        return node.belief().othersBelieved(node.identity().peerId(), setup.companions(), node.nowSeconds());
     }
 
     private void wake(long seconds) {

@@ -18,11 +18,11 @@ import java.util.Map;
 /**
  * The money of a peer as its owner wants to see it, by what counts there now.
  *
- * @param freeMicros what is set aside for nobody
+ * @param freeMicros what is set aside for nobody, without {@link DisputedIncome#heldMicros}
  * @param lockMicros what the next lock costs besides; most of it comes back after 30 days
  * @param lockedMicros what is set aside, and comes back as far as nobody claims it
  * @param incomingMicros what others owe or have paid and does not count yet
- * @param isAwake whether the peer hears enough of those whom it believes; payments begin to count only then
+ * @param isAwake whether the node is online; payments begin to count only then
  * @param allowanceMicros what it still risks on strangers
  * @param deals that are not forgotten yet, the newest first
  * @param trusted whom the peer believes, for most first, and liars
@@ -65,7 +65,7 @@ public record Wallet(
     /**
      * What a peer is believed for, and how much of it is at risk; a liar is believed for nothing.
      *
-     * @param isAnchor whether it was introduced, or named by the owner: to hear all of these is enough to be awake
+     * @param isAnchor whether it was introduced, or named by the owner
      */
     public record Trusted(PeerId peer, long believedMicros, long atRiskMicros, boolean isAnchor, boolean isLiar) {}
 
@@ -135,11 +135,8 @@ public record Wallet(
             }
         }
         deals.sort(Comparator.comparingLong((Deal deal) -> -deal.lock().startSeconds()));
-        long free = books.lastLock(self)
-                .map(last -> counting.freeAfterMicros(last.id()))
-                .orElseGet(() -> counting.freeMicros(self));
         return new Wallet(
-                Math.max(0, free),
+                Math.max(0, node.disputes().spendableMicros()),
                 node.terms().stampMicros()
                         + node.terms().feeMicros() * node.candidates().size(),
                 locked,

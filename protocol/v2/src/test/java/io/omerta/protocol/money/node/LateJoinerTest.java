@@ -1,7 +1,6 @@
 package io.omerta.protocol.money.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -103,9 +102,7 @@ class LateJoinerTest {
         newcomer.inviter = 1;
         newcomer.journal.clear();
         newcomer.start();
-        joinAfterHours(30, 23 * 60);
-        assertNotEquals(List.of(), payments.errors());
-        mesh.runMinutes(3 * 60);
+        joinAfterHours(30, 3 * 60);
         assertEquals(List.of(), payments.errors());
     }
 

@@ -6,6 +6,7 @@ import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementStorage;
@@ -19,6 +20,7 @@ import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -56,6 +58,7 @@ final class MoneyMesh {
     private final int founders;
 
     private final List<TreeSet<Integer>> overlay;
+    private Set<PeerId> listed = Set.of();
     private long orders;
     private boolean isLive;
 
@@ -129,6 +132,7 @@ final class MoneyMesh {
                     });
             money.writeTo(this);
             money.start(List.copyOf(journal), nowMillis);
+            money.listMembers(listed);
             neighbours(place).forEach(other -> join(peer(other)));
         }
 
@@ -278,6 +282,19 @@ final class MoneyMesh {
             node.journal.clear();
             node.start();
         }
+        return this;
+    }
+
+    /** Starts all nodes afresh without a rule. */
+    MoneyMesh without(MoneyRule rule) {
+        terms = terms.with(MoneyRule.without(rule));
+        return withGrace((int) (terms.graceSeconds() / MoneyTerms.DAY));
+    }
+
+    /** Puts all nodes on the member list. */
+    MoneyMesh listed() {
+        listed = places.keySet();
+        nodes.forEach(node -> node.money.listMembers(listed));
         return this;
     }
 

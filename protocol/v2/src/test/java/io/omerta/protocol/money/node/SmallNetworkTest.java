@@ -168,15 +168,14 @@ class SmallNetworkTest {
     }
 
     @Test
-    void aMemberThatWasDealtWithDoesNotStandForTheInviter() {
+    void aMemberThatWasDealtWithStandsInForTheInviter() {
         found(4);
         give(FIRST_LAPTOP);
         pay(FIRST_LAPTOP, null, PROVIDER, PAID);
         mesh.runMinutes(130);
 
         cutOff(FOUNDER);
-
-        assertFalse(node(PROVIDER).money.isAwake());
+        assertTrue(node(PROVIDER).money.isAwake());
     }
 
     @Test

@@ -1,0 +1,109 @@
+package io.omerta.protocol.money.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.money.MoneyRule;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KnownPeersTest {
+    private static final long CREDIT = 1_000_000;
+
+    private final MoneyMesh mesh = MoneyMesh.ofLiveNodes(2, 5, 1, 1);
+    private final HonestPayments payments = new HonestPayments(mesh);
+    private final MoneyMesh.Node founder = mesh.nodes.get(0);
+    private final MoneyMesh.Node member = mesh.nodes.get(1);
+
+    private void founderPaysAndLeaves() {
+        mesh.runMinutes(5);
+        payments.pay(0, 1, 10 * CREDIT, 1);
+        mesh.runMinutes(130);
+        founder.isAsleep = true;
+        mesh.runMinutes(15);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void membersThatNeverTradedConfirmPaymentsOnlyIfTheyAreListed(boolean hasRule, boolean isListed) {
+        if (!hasRule) {
+            mesh.without(MoneyRule.KNOWN_NEIGHBOUR);
+        }
+        if (isListed) {
+            mesh.listed();
+        }
+        founderPaysAndLeaves();
+        payments.pay(1, 2, CREDIT, 1);
+        mesh.runMinutes(70);
+
+        boolean isOnline = hasRule && isListed;
+        assertEquals(isOnline, payments.errors().isEmpty());
+        assertEquals(isOnline, member.money.isOnlineWith(List.of(mesh.peer(3))));
+        assertEquals(
+                isOnline ? Optional.empty() : Optional.of(OfflineReason.NO_KNOWN_NEIGHBOUR), member.money.whyOffline());
+        assertEquals(0, member.money.weightMicros(mesh.peer(3)), "listing adds no trust");
+    }
+
+    @Test
+    void aFounderTakesAnyNeighbourUntilItTrustsOneAndIsOfflineAlone() {
+        assertTrue(founder.money.isOnlineWith(List.of(mesh.peer(3))));
+        founderPaysAndLeaves();
+        assertFalse(founder.money.isOnlineWith(List.of(mesh.peer(3))));
+        mesh.nodes.forEach(node -> node.isAsleep = node != founder);
+        mesh.runMinutes(15);
+        assertEquals(Optional.of(OfflineReason.NO_NEIGHBOUR), founder.money.whyOffline());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void listedClocksCountOnlyWhileNoTrustedPeerIsThere(boolean isFounderThere) {
+        mesh.listed();
+        mesh.nodes.forEach(node -> node.isAsleep = node != member && !(node == founder && isFounderThere));
+        for (int minute = 0; minute < 15; minute++) {
+            for (int other = 2; other < 5; other++) {
+                member.receive(mesh.peer(other), StatementMessages.greeting(mesh.nowMillis + 90_000));
+            }
+            mesh.runMinutes(1);
+        }
+        assertEquals(isFounderThere ? Optional.empty() : Optional.of(OfflineReason.CLOCK), member.money.whyOffline());
+    }
+
+    @Test
+    void silencesInOlderJournalsAreIgnored() {
+        member.journal.add(MoneyEntry.CODEC.encode(new MoneyEntry(
+                MoneyEntry.Kind.SILENT, mesh.nowMillis / 1000, MoneyEntry.NOTHING, 86_400, List.of(mesh.peer(0)))));
+        member.start();
+        assertEquals(List.of(), member.refusals);
+        assertEquals(List.of(mesh.peer(0)), member.money.jury().anchors());
+    }
+
+    /** Both count as online all the time, so only the daily comparison tells them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void twoMembersThatWereCutOffBeyondTheGracePeriodCatchUp(boolean missALock) {
+        mesh.listed().runMinutes(5);
+        payments.pay(0, 1, 10 * CREDIT, 1);
+        HonestPayments.Payment open = payments.lock(0, 2, 5 * CREDIT, 1);
+        mesh.runMinutes(30);
+        mesh.nodes.get(3).side = 1;
+        mesh.nodes.get(4).side = 1;
+        payments.close(open);
+        mesh.runMinutes(130);
+        if (missALock) {
+            payments.pay(1, 2, CREDIT, 1);
+        }
+        mesh.runMinutes(4 * 24 * 60);
+        assertTrue(mesh.nodes.get(3).money.isAwake());
+        assertNotEquals(List.of(), payments.errors());
+
+        mesh.nodes.forEach(node -> node.side = 0);
+        mesh.runMinutes(28 * 60);
+        assertEquals(List.of(), payments.errors());
+    }
+}
