@@ -16,6 +16,9 @@ record Fragment(long message, int messageBytes, int index, int stampMicros, Byte
     /** With this and all that is around it, a datagram has 1,200 bytes, which every path of today carries. */
     static final int BYTES = 1148;
 
+    /** What a datagram adds to its frames: its header and its MAC. */
+    static final int ENVELOPE_BYTES = 33;
+
     static final int HEADER_BYTES = Long.BYTES + Integer.BYTES + Short.BYTES + Integer.BYTES;
 
     /** How many pieces a message has; an empty one has a piece, too. */

@@ -53,7 +53,9 @@ public final class Outbox implements Box {
     private final Deque<Piece> lost = new ArrayDeque<>();
     private final Deque<Piece> sent = new ArrayDeque<>();
     private final CongestionControl pace = new CongestionControl();
+    private final UploadLimit limit;
 
+    private long limitedUntil = Long.MIN_VALUE;
     private long nextNumber;
     private long lastOrder;
     private long highestArrived;
@@ -72,7 +74,13 @@ public final class Outbox implements Box {
 
     /** @param firstNumber above that of every message which the peer may remember */
     public Outbox(long firstNumber) {
+        this(firstNumber, new UploadLimit(0));
+    }
+
+    /** @param limit shared by all outboxes of the node */
+    public Outbox(long firstNumber, UploadLimit limit) {
         this.nextNumber = firstNumber;
+        this.limit = limit;
     }
 
     /** Above the numbers of all messages so far. */
@@ -122,7 +130,7 @@ public final class Outbox implements Box {
      * @return whether there was one
      */
     public boolean write(ByteBuffer to, byte type, long now) {
-        if (extra == 0 && (onTheirWay >= pace.window() || pace.nextAt(now) > now)) {
+        if (extra == 0 && (onTheirWay >= pace.window() || nextAt(now) > now)) {
             return false;
         }
         Piece next = next(now);
@@ -130,7 +138,8 @@ public final class Outbox implements Box {
             return false;
         }
         Outgoing message = next.message;
-        if (to.remaining() < 1 + Fragment.HEADER_BYTES + Fragment.length(message.content.length, next.index)) {
+        int bytes = 1 + Fragment.HEADER_BYTES + Fragment.length(message.content.length, next.index);
+        if (to.remaining() < bytes) {
             lost.addFirst(next);
             return false;
         }
@@ -143,8 +152,13 @@ public final class Outbox implements Box {
         message.orders[next.index] = order;
         sent.addLast(new Piece(message, next.index, order, now));
         pace.sent(now);
+        limitedUntil = limit.charge(bytes + Fragment.ENVELOPE_BYTES, now);
         extra = Math.max(0, extra - 1);
         return true;
+    }
+
+    private long nextAt(long now) {
+        return Math.max(limitedUntil, pace.nextAt(now));
     }
 
     /** The next piece to send: first what was lost, then one of each lane in turn. */
@@ -313,7 +327,7 @@ public final class Outbox implements Box {
     public long wakeAt(long now) {
         long timeout = onTheirWay == 0 ? Long.MAX_VALUE : timerFrom + timeoutNanos();
         boolean more = !lost.isEmpty() || hasUnsent();
-        return more && onTheirWay < pace.window() ? Math.min(timeout, pace.nextAt(now)) : timeout;
+        return more && onTheirWay < pace.window() ? Math.min(timeout, nextAt(now)) : timeout;
     }
 
     private long timeoutNanos() {
