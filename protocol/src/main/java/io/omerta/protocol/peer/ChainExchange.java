@@ -3,7 +3,9 @@ package io.omerta.protocol.peer;
 import io.omerta.protocol.chain.Anchor;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainGap;
 import io.omerta.protocol.chain.ChainSegment;
+import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.ForkEvidence;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.chain.PeerViews;
@@ -29,6 +31,11 @@ final class ChainExchange {
     /** What the exchange needs of the peer that it is part of. */
     interface Surroundings {
         Chain ownChain();
+
+        /** Whether chains are followed across a {@link ChainGap}. */
+        default boolean allowsGaps() {
+            return false;
+        }
 
         void send(PeerId to, Frame.Kind kind, byte[] payload);
 
@@ -238,6 +245,10 @@ final class ChainExchange {
         if (blocks.isEmpty()) {
             return;
         }
+        if (blocks.get(0).height() > next && blocks.get(0).type().equals(ChainGap.TYPE) && peer.allowsGaps()) {
+            resume(from, blocks, nowMillis, peer);
+            return;
+        }
         if (fetches.containsKey(from) || blocks.get(0).height() > next) {
             fetch(from, blocks.get(blocks.size() - 1).height(), List.of(from), nowMillis, peer);
             return;
@@ -245,6 +256,22 @@ final class ChainExchange {
         VerifiedSegment segment = verified(from, new ChainSegment(blocks), nowMillis, peer);
         if (segment != null && keep(segment, nowMillis, peer)) {
             peer.extended(from, nowMillis);
+        }
+    }
+
+    /** Follows a restored neighbour from its gap on. */
+    private void resume(PeerId owner, List<Block> blocks, long nowMillis, Surroundings peer) {
+        Checkpoint gap = blocks.get(0).signedHeader(hasher).checkpoint(hasher);
+        if (gap.owner().equals(owner)
+                && segments.verify(new ChainSegment(blocks), new Anchor.From(gap))
+                        instanceof SegmentVerdict.Valid valid) {
+            fetches.remove(owner);
+            chains.forget(owner);
+            if (keep(valid.segment(), nowMillis, peer)) {
+                peer.extended(owner, nowMillis);
+            }
+        } else {
+            peer.refused(PeerRefusal.FALSE_PAGE, "blocks after a gap");
         }
     }
 

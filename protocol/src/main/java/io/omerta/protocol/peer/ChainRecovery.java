@@ -3,6 +3,7 @@ package io.omerta.protocol.peer;
 import io.omerta.protocol.chain.Anchor;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainGap;
 import io.omerta.protocol.chain.ChainSegment;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.Parsed;
@@ -12,6 +13,8 @@ import io.omerta.protocol.chain.SignedHeader;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.NoEffects;
+import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What runs in place of a peer after a start: it signs nothing, and finds out from the neighbours whether they know more of this
  * peer's own statements than it does itself. That is so when its disk was put back to an earlier state. If their blocks follow
- * its own, it takes them; if not, there are two histories, and the peer must not run.
+ * its own, it takes them. If blocks are lost or differ, a peer of protocol v2 continues after a {@link ChainGap}; one of protocol v1
+ * must not run.
  *
  * <p>{@link #on} emits {@link #DONE} once, when the {@link #state} is final.
  */
@@ -39,7 +44,7 @@ public final class ChainRecovery implements Machine {
         /** There is nobody to ask. */
         ALONE("no neighbour is connected that could report the height of this node's chain", false),
         ASKING("neighbours are being asked how far this node's chain goes", false),
-        /** They know the head of a longer chain, but not its blocks. */
+        /** They know the head of a longer chain, but not its blocks. Protocol v1 only. */
         BLOCKS_MISSING("a neighbour has seen later blocks of this node, but nobody who is connected has them", false),
         /** The folder is a copy: had the original gone on, that would show by now or soon. */
         LISTENING("this folder was copied or restored: the node listens whether the original still runs", false),
@@ -52,7 +57,9 @@ public final class ChainRecovery implements Machine {
         CLOCK_IN_DOUBT("the neighbours have not confirmed this node's clock, which may be ahead", false),
         /** The chain is as long as others know it. */
         WHOLE("the chain is whole", true),
-        /** Others know another history. */
+        /** Blocks are lost, and the chain continues after them. */
+        WITH_GAP("the chain continues after blocks that are lost", true),
+        /** Others know another history. Protocol v1 only. */
         FORKED("others know another history of this node", true);
 
         private final String meaning;
@@ -79,6 +86,8 @@ public final class ChainRecovery implements Machine {
      * @param chain as far as this peer has it, or null if it has lost all of it
      * @param isCopy whether what the peer has may be older than what it has said
      * @param recalled what this peer answers to others who ask the same
+     * @param allowsGap whether the peer may continue without all its blocks
+     * @param formerMillis see {@link RestoredAccount#formerMillis}
      */
     public record Setup(
             NodeIdentity identity,
@@ -86,7 +95,39 @@ public final class ChainRecovery implements Machine {
             boolean isCopy,
             AddressBook addresses,
             Function<PeerId, Recall.Answer> recalled,
-            Patience patience) {}
+            Patience patience,
+            boolean allowsGap,
+            long formerMillis) {
+        /** For a peer that needs its whole chain, and was never restored. */
+        public Setup(
+                NodeIdentity identity,
+                @Nullable Chain chain,
+                boolean isCopy,
+                AddressBook addresses,
+                Function<PeerId, Recall.Answer> recalled,
+                Patience patience) {
+            this(identity, chain, isCopy, addresses, recalled, patience, false, Long.MIN_VALUE);
+        }
+
+        /** @param past has read the journal, and takes no further input */
+        public static Setup of(
+                Peer.Setup peer,
+                Peer past,
+                long nowMillis,
+                boolean isCopy,
+                Function<PeerId, Recall.Answer> recalled,
+                Patience patience) {
+            return new Setup(
+                    peer.identity(),
+                    past.chain(),
+                    isCopy,
+                    peer.addresses(),
+                    recalled,
+                    patience,
+                    Recovery.allowsGap(peer, nowMillis),
+                    Recovery.formerMillis(past));
+        }
+    }
 
     /**
      * How long it waits, each from when the first neighbour was there.
@@ -123,6 +164,7 @@ public final class ChainRecovery implements Machine {
     private final SegmentVerifier segments;
     private final TreeMap<PeerId, Telling> neighbours = new TreeMap<>();
     private final List<Block> added = new ArrayList<>();
+    private final Set<PeerId> met = new TreeSet<>();
     private final Set<ByteString> statements = new LinkedHashSet<>();
 
     /** What this peer has signed and still holds. */
@@ -133,6 +175,11 @@ public final class ChainRecovery implements Machine {
     private @Nullable SignedHeader contradiction;
     private boolean isCopy;
     private long firstMillis = -1;
+    private long extendedMillis = Long.MIN_VALUE / 2;
+
+    /** Of the highest head that was told and is not from before an earlier restore. */
+    private long toldHeight = -1;
+
     private State state = State.ALONE;
 
     public ChainRecovery(Setup setup) {
@@ -149,6 +196,23 @@ public final class ChainRecovery implements Machine {
         this.isCopy = setup.isCopy() || chain == null;
         this.segments =
                 new SegmentVerifier(setup.identity().hasher(), setup.identity().verifier());
+    }
+
+    /**
+     * For a peer that is restored, with the usual waits. {@link RestoredJournal} makes its next journal of the result.
+     *
+     * @param backup its journal at an earlier time; empty if only its keys are left
+     */
+    public static ChainRecovery ofBackup(Peer.Setup setup, long nowNanos, List<byte[]> backup) {
+        Peer past = new Peer(setup, PeerObserver.none());
+        past.on(nowNanos, new Input.Start(backup), new NoEffects());
+        return new ChainRecovery(Setup.of(
+                setup, past, nowNanos / NANOS_PER_MILLI, true, asker -> Recall.of(past, asker), Patience.USUAL));
+    }
+
+    /** All who were neighbours meanwhile. */
+    Set<PeerId> met() {
+        return met;
     }
 
     public State state() {
@@ -175,7 +239,7 @@ public final class ChainRecovery implements Machine {
         return highest;
     }
 
-    /** A head that the own chain does not have, though it is long enough; null unless the state is {@link State#FORKED}. */
+    /** A head that the own chain does not have, though it is long enough, or null. */
     public @Nullable SignedHeader contradiction() {
         return contradiction;
     }
@@ -201,7 +265,7 @@ public final class ChainRecovery implements Machine {
             neighbours.forEach((peer, telling) -> askAgain(peer, telling, nowMillis, effects));
             effects.startTimer(TICK_TIMER, TICK_NANOS);
         }
-        state = contradiction != null ? State.FORKED : judge(nowMillis);
+        state = contradiction != null && !setup.allowsGap() ? State.FORKED : judge(nowMillis);
         if (state.isFinal()) {
             effects.emit(DONE, new byte[0]);
         }
@@ -212,6 +276,7 @@ public final class ChainRecovery implements Machine {
             firstMillis = firstMillis < 0 ? nowMillis : firstMillis;
             Telling telling = new Telling();
             neighbours.put(joined.peer(), telling);
+            met.add(joined.peer());
             ask(joined.peer(), telling, Math.max(0, height()), nowMillis, effects);
         } else if (command instanceof PeerCommand.NeighbourLeft left) {
             neighbours.remove(left.peer());
@@ -233,7 +298,7 @@ public final class ChainRecovery implements Machine {
 
     /** Messages may be lost, and a neighbour may learn meanwhile what it did not know. */
     private void askAgain(PeerId peer, Telling telling, long nowMillis, Effects effects) {
-        boolean isWorthIt = !telling.isDone || state == State.BLOCKS_MISSING || chain == null;
+        boolean isWorthIt = !telling.isDone || toldHeight > height() || chain == null;
         if (isWorthIt && nowMillis - telling.askedMillis >= AGAIN_MILLIS) {
             ask(peer, telling, telling.isDone ? height() + 1 : telling.from, nowMillis, effects);
         }
@@ -278,6 +343,7 @@ public final class ChainRecovery implements Machine {
         if (ChainRequest.CODEC.parse(payload) instanceof Parsed.Read<ChainRequest> read) {
             ChainRequest request = read.record();
             boolean has = chain != null
+                    && !mayBeNew()
                     && request.owner().equals(chain.owner())
                     && request.fromHeight() >= chain.firstHeight()
                     && request.fromHeight() <= chain.height();
@@ -289,6 +355,20 @@ public final class ChainRecovery implements Machine {
         }
     }
 
+    /** A node that was restored from its keys has made up its first block. Showing that would prove a fork. */
+    private boolean mayBeNew() {
+        return setup.allowsGap() && isCopy && height() == 0;
+    }
+
+    /** An earlier restore has dealt with what was signed before it. */
+    private boolean isFormer(SignedHeader block) {
+        return block.header().timeMillis() <= setup.formerMillis();
+    }
+
+    private void contradict(SignedHeader block) {
+        contradiction = isFormer(block) ? contradiction : block;
+    }
+
     private void take(Recall.Answer answer) {
         NodeIdentity self = setup.identity();
         SignedHeader head = answer.head();
@@ -296,11 +376,14 @@ public final class ChainRecovery implements Machine {
                 && head.header().owner().equals(self.peerId())
                 && head.isSignedByOwner(self.hasher(), self.verifier())) {
             compare(head);
+            toldHeight = isFormer(head)
+                    ? toldHeight
+                    : Math.max(toldHeight, head.header().height());
             if (highest == null || head.header().height() > highest.header().height()) {
                 highest = head;
             }
         }
-        answer.statements().stream()
+        answer.signed().stream()
                 .filter(statement -> !known.contains(statement) && statements.size() < STATEMENTS_MAX)
                 .forEach(statements::add);
     }
@@ -308,33 +391,39 @@ public final class ChainRecovery implements Machine {
     /** Finds a head that is not in the own chain. */
     private void compare(SignedHeader head) {
         Checkpoint told = head.checkpoint(setup.identity().hasher());
-        if (chain != null && told.height() <= chain.height() && told.height() >= chain.firstHeight()) {
-            contradiction = chain.contains(told) ? contradiction : head;
+        if (chain != null
+                && told.height() <= chain.height()
+                && told.height() >= chain.firstHeight()
+                && !chain.contains(told)) {
+            contradict(head);
         }
     }
 
     private void take(PeerId from, @Nullable ChainSegment page, Telling telling, long nowMillis, Effects effects) {
         if (page == null) {
-            if (telling.from == 0 || telling.from > height() || telling.knowsChain) {
+            long first = chain == null ? 0 : chain.firstHeight();
+            if (telling.from <= first || telling.from > height() || telling.knowsChain) {
                 telling.isDone = true; // it knows nothing, or nothing more
             } else {
                 // It has seen less than this peer has: perhaps of the same history, perhaps not.
                 long back = telling.stepBack;
                 telling.stepBack *= 2;
-                ask(from, telling, Math.max(0, telling.from - back), nowMillis, effects);
+                ask(from, telling, Math.max(first, telling.from - back), nowMillis, effects);
             }
             return;
         }
         telling.knowsChain = true;
         List<Block> blocks = page.blocks();
+        long before = height();
         if (takeWhatFollows(blocks)) {
+            extendedMillis = height() > before ? nowMillis : extendedMillis;
             ask(from, telling, blocks.get(blocks.size() - 1).height() + 1, nowMillis, effects);
         } else {
             telling.isDone = true; // who says what is false is not asked again
         }
     }
 
-    /** Compares blocks with the own chain and adds those that follow it; false if they are not what this peer has signed. */
+    /** Compares blocks with the own chain and adds those that follow it; false if they do not fit. */
     private boolean takeWhatFollows(List<Block> blocks) {
         NodeIdentity self = setup.identity();
         int known = 0;
@@ -345,11 +434,11 @@ public final class ChainRecovery implements Machine {
             }
             SignedHeader header = block.signedHeader(self.hasher());
             if (!header.checkpoint(self.hasher()).hash().equals(own)) {
-                if (!header.isSignedByOwner(self.hasher(), self.verifier())) {
-                    return false;
+                if (header.header().owner().equals(self.peerId())
+                        && header.isSignedByOwner(self.hasher(), self.verifier())) {
+                    contradict(header);
                 }
-                contradiction = header;
-                return true;
+                return false;
             }
             known++;
         }
@@ -375,9 +464,9 @@ public final class ChainRecovery implements Machine {
         boolean isOwn =
                 first.header().owner().equals(self.peerId()) && first.isSignedByOwner(self.hasher(), self.verifier());
         if (isOwn && shorter != null && first.header().height() == shorter.height() + 1) {
-            contradiction = first; // it follows another block than the last one here
+            contradict(first); // it follows another block than the last one here
         }
-        return isOwn;
+        return false;
     }
 
     private State judge(long nowMillis) {
@@ -387,12 +476,18 @@ public final class ChainRecovery implements Machine {
         Patience patience = setup.patience();
         long waited = nowMillis - firstMillis;
         boolean isAnswered = neighbours.values().stream().allMatch(telling -> telling.isDone);
-        boolean isKnown = neighbours.values().stream().anyMatch(telling -> telling.knowsChain);
-        if (highest != null && highest.header().height() > height()) {
-            isCopy = true;
+        boolean lacksBlocks = toldHeight > height() || contradiction != null;
+        boolean isKnown = lacksBlocks || neighbours.values().stream().anyMatch(telling -> telling.knowsChain);
+        isCopy |= lacksBlocks;
+        if (lacksBlocks && !setup.allowsGap()) {
             return isAnswered ? State.BLOCKS_MISSING : State.ASKING;
         }
-        if (chain == null || waited < patience.settlingMillis() || (!isAnswered && waited < patience.answersMillis())) {
+        if (lacksBlocks && nowMillis - extendedMillis < patience.answersMillis()) {
+            return State.ASKING;
+        }
+        if (chain == null
+                || waited < patience.settlingMillis()
+                || (!isAnswered && !lacksBlocks && waited < patience.answersMillis())) {
             return State.ASKING;
         }
         if (isCopy && waited < patience.copyMillis()) {
@@ -401,6 +496,9 @@ public final class ChainRecovery implements Machine {
         if (isCopy && !isKnown && waited < patience.strangersMillis()) {
             return State.AMONG_STRANGERS;
         }
-        return isClockConfirmed.getAsBoolean() ? State.WHOLE : State.CLOCK_IN_DOUBT;
+        if (!isClockConfirmed.getAsBoolean()) {
+            return State.CLOCK_IN_DOUBT;
+        }
+        return lacksBlocks || (mayBeNew() && !isKnown) ? State.WITH_GAP : State.WHOLE;
     }
 }

@@ -178,7 +178,8 @@ final class KnownChains {
         }
     }
 
-    private void forget(PeerId owner) {
-        memoryBytes -= Objects.requireNonNull(chains.remove(owner)).memoryBytes;
+    void forget(PeerId owner) {
+        Known known = chains.remove(owner);
+        memoryBytes -= known == null ? 0 : known.memoryBytes;
     }
 }

@@ -18,6 +18,7 @@ import java.util.SortedMap;
  * @param beacons see {@link KeptBeacons}
  * @param money see {@link MoneyNode}; none in the journal of a peer without money of version 2
  * @param versions who may read the journal, see {@link #missing}
+ * @param members the member list; each entry replaces the one before
  */
 record PeerJournal(
         List<byte[]> sessions,
@@ -25,7 +26,8 @@ record PeerJournal(
         List<byte[]> heads,
         List<byte[]> beacons,
         List<byte[]> money,
-        List<byte[]> versions) {
+        List<byte[]> versions,
+        List<byte[]> members) {
     /** Who wrote an entry. */
     enum Part {
         SESSIONS(1),
@@ -33,7 +35,8 @@ record PeerJournal(
         HEADS(3),
         BEACONS(4),
         MONEY(5),
-        VERSION(6);
+        VERSION(6),
+        MEMBERS(7);
 
         private final byte tag;
 
@@ -56,6 +59,9 @@ record PeerJournal(
 
     /** 2 has protocol v2. 3 has routine audits, which older releases would replay to other blocks, forking the chain. */
     private static final byte VERSION = 3;
+
+    /** Only in the journal of a chain with a gap, which older releases would replay to other heights. */
+    static final byte WITH_GAP = 4;
 
     /**
      * What the journal of a peer lacks that is to act with money of version 2. First comes an entry that keeps programs from it
@@ -86,6 +92,7 @@ record PeerJournal(
                 LazyEntries.map(
                         LazyEntries.filter(entries, Part.MONEY::wrote),
                         entry -> Arrays.copyOfRange(entry, 1, entry.length)),
+                new ArrayList<>(),
                 new ArrayList<>());
         for (byte[] entry : entries) {
             if (Part.MONEY.wrote(entry)) {
@@ -95,7 +102,7 @@ record PeerJournal(
             System.arraycopy(entry, Math.min(1, entry.length), content, 0, content.length);
             journal.of(entry.length == 0 ? 0 : entry[0]).add(content);
         }
-        if (journal.versions.stream().anyMatch(version -> version.length != 1 || version[0] > VERSION)) {
+        if (journal.versions.stream().anyMatch(version -> version.length != 1 || version[0] > WITH_GAP)) {
             throw new IllegalArgumentException("the journal was written by a later version of the program");
         }
         return journal;
@@ -109,6 +116,7 @@ record PeerJournal(
             case 4 -> beacons;
 
             case 6 -> versions;
+            case 7 -> members;
             default -> throw new IllegalArgumentException(
                     "the journal has an entry that is not of this version of the program");
         };
@@ -118,6 +126,9 @@ record PeerJournal(
     List<byte[]> joined() {
         List<byte[]> entries = new ArrayList<>();
         versions.forEach(entry -> entries.add(Part.VERSION.entry(entry)));
+        if (!members.isEmpty()) {
+            entries.add(Part.MEMBERS.entry(members.get(members.size() - 1)));
+        }
         heads.forEach(entry -> entries.add(Part.HEADS.entry(entry)));
         beacons.forEach(entry -> entries.add(Part.BEACONS.entry(entry)));
         List<byte[]> upToMoney = LazyEntries.concat(entries, LazyEntries.map(money, Part.MONEY::entry));

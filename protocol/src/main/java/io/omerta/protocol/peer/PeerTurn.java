@@ -97,6 +97,10 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings {
         }
     }
 
+    void sendFrame(PeerId to, byte[] frame) {
+        peer.setup.addresses().address(to).ifPresent(address -> host.send(address, frame));
+    }
+
     @Override
     public void send(PeerId to, byte[] payload) {
         send(to, Frame.Kind.GOSSIP, payload);
@@ -125,6 +129,11 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings {
     @Override
     public void refused(PeerId from, GossipRefusal reason) {
         peer.observer.refused(from, reason);
+    }
+
+    @Override
+    public boolean allowsGaps() {
+        return Recovery.allowsGap(peer.setup, nowMillis());
     }
 
     @Override
@@ -177,7 +186,9 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings {
         } else if (item.type() == ItemType.CONFLICT_PROOF
                 && ConflictProof.CODEC.parse(item.content().toByteArray()) instanceof Parsed.Read<ConflictProof> read) {
             peer.observer.proved(read.record());
-            if (peer.gossip.isAccused(peer.setup.identity().peerId())) {
+            // Protocol v2 orders payments by locks, so a fork costs no money. A second node shows by its heads and
+            // locks.
+            if (peer.gossip.isAccused(peer.setup.identity().peerId()) && !allowsGaps()) {
                 peer.observer.refused(PeerRefusal.ANOTHER_SELF, "two histories");
             }
         }

@@ -7,6 +7,7 @@ import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.chain.PeerView;
 import io.omerta.protocol.chain.RecordCodec;
 import io.omerta.protocol.chain.SignedHeader;
+import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -14,7 +15,14 @@ import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.TypeDescriptor;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +34,14 @@ public final class Recall {
     private static final byte QUESTION = 5;
 
     private static final byte ANSWER = 6;
+
+    /** Begins the entry among an answer's statements that lists peers. Older programs skip it as a statement that they cannot read. */
+    private static final byte[] PEERS = "\0peers".getBytes(StandardCharsets.US_ASCII);
+
+    private static final int PEERS_MAX = 256;
+
+    /** Older programs cut an answer to so many statements, and may thereby drop the last lock. */
+    private static final int CUT_AT = 200;
 
     private static final int STATEMENTS_MAX = 256;
     private static final int ENCODED_BYTES_MAX = 1 << 18;
@@ -70,6 +86,20 @@ public final class Recall {
                     ((ValueList) values.get(2)).elements(ByteString.class));
         }
 
+        /** The statements without the list of peers. */
+        List<ByteString> signed() {
+            return statements.stream().filter(entry -> !isPeerList(entry)).toList();
+        }
+
+        /** The other peers that the sender knows of; empty if its program does not tell. */
+        Optional<List<PeerId>> peers() {
+            return statements.stream().filter(Recall::isPeerList).findFirst().map(Recall::readPeers);
+        }
+
+        boolean mayLackLastLock() {
+            return statements.size() >= CUT_AT && peers().isEmpty();
+        }
+
         /** As it travels. */
         public byte[] toFrame() {
             return frame(ANSWER, CODEC.encode(this));
@@ -78,7 +108,7 @@ public final class Recall {
 
     private Recall() {}
 
-    /** Whether a message is the question; a peer is not bothered with it. */
+    /** Whether a message is the question. */
     public static boolean isQuestion(byte[] frame) {
         return frame.length == 1 && frame[0] == QUESTION;
     }
@@ -95,7 +125,7 @@ public final class Recall {
     /** Whether a message answers {@linkplain #asksOf that}, if it goes to that peer. */
     public static boolean tellsOf(PeerId owner, byte[] message) {
         Frame frame = frameOf(Frame.Kind.CHAIN_PAGE, message);
-        return (message.length > 1 && message[0] == ANSWER)
+        return isAnswer(message)
                 || (frame != null
                         && ChainPage.CODEC.parse(frame.payload()) instanceof Parsed.Read<ChainPage> read
                         && read.record().owner().equals(owner));
@@ -112,16 +142,53 @@ public final class Recall {
 
     /** What a peer knows of a neighbour who asks. */
     public static Answer of(Peer peer, PeerId asker) {
-        List<ByteString> signed = peer.signedBy(asker).stream()
-                .limit(STATEMENTS_MAX)
-                .map(ByteString::of)
-                .toList();
-        return new Answer(peer.knowledge().view(asker).map(PeerView::head).orElse(null), signed);
+        return of(peer.money().orElse(null), peer.knowledge().view(asker), asker, List.of());
+    }
+
+    /** @param met peers that the ledger may not know */
+    static Answer of(@Nullable MoneyNode money, Optional<PeerView> view, PeerId asker, Collection<PeerId> met) {
+        List<ByteString> entries = new ArrayList<>();
+        if (money != null) {
+            money.signedBy(asker).forEach(statement -> entries.add(ByteString.of(statement)));
+            entries.add(peerList(Stream.concat(met.stream(), peersOf(money))));
+        }
+        return new Answer(view.map(PeerView::head).orElse(null), entries);
+    }
+
+    /** The peers that a node trusts or has in its ledger. */
+    static Stream<PeerId> peersOf(MoneyNode money) {
+        return Stream.concat(money.belief().known().stream(), money.books().accounts());
+    }
+
+    private static ByteString peerList(Stream<PeerId> peers) {
+        List<PeerId> listed = peers.distinct().limit(PEERS_MAX).toList();
+        ByteBuffer bytes =
+                ByteBuffer.allocate(PEERS.length + listed.size() * PeerId.BYTES).put(PEERS);
+        listed.forEach(peer -> bytes.put(peer.toByteArray()));
+        return ByteString.ofOwned(bytes.array());
+    }
+
+    private static boolean isPeerList(ByteString entry) {
+        return entry.length() % PeerId.BYTES == PEERS.length
+                && Arrays.equals(entry.toByteArray(), 0, PEERS.length, PEERS, 0, PEERS.length);
+    }
+
+    private static List<PeerId> readPeers(ByteString entry) {
+        byte[] bytes = entry.toByteArray();
+        List<PeerId> peers = new ArrayList<>();
+        for (int at = PEERS.length; at < bytes.length && peers.size() < PEERS_MAX; at += PeerId.BYTES) {
+            peers.add(PeerId.of(Arrays.copyOfRange(bytes, at, at + PeerId.BYTES)));
+        }
+        return peers;
+    }
+
+    static boolean isAnswer(byte[] frame) {
+        return frame.length > 1 && frame[0] == ANSWER;
     }
 
     /** The answer that a frame carries, or null. Nothing in it is verified. */
     static @Nullable Answer parse(byte[] frame) {
-        if (frame.length < 2 || frame[0] != ANSWER) {
+        if (!isAnswer(frame)) {
             return null;
         }
         byte[] content = new byte[frame.length - 1];

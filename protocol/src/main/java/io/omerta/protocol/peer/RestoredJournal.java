@@ -1,15 +1,53 @@
 package io.omerta.protocol.peer;
 
 import io.omerta.protocol.chain.Block;
+import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainGap;
+import io.omerta.protocol.chain.SignedHeader;
 import io.omerta.protocol.host.Input;
+import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.RestoredAccount;
+import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionsLeftBehind;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
-/** The journal of a peer whose disk was put back to an earlier state, once it has got back its chain. */
+/** The journal of a peer whose disk was put back to an earlier state. */
 public final class RestoredJournal {
     private RestoredJournal() {}
+
+    /**
+     * The journal with which a copy begins to act.
+     *
+     * @param journal as it was found
+     * @param done in a final state other than {@link ChainRecovery.State#FORKED}
+     */
+    public static List<byte[]> of(Peer.Setup setup, long nowNanos, List<byte[]> journal, ChainRecovery done) {
+        long nowMillis = Math.floorDiv(nowNanos, 1_000_000);
+        NodeIdentity self = setup.identity();
+        SignedHeader highest = done.highest();
+        boolean hasGap = done.state() == ChainRecovery.State.WITH_GAP;
+        List<Block> blocks = new ArrayList<>(done.added());
+        List<byte[]> notes = new ArrayList<>();
+        if (hasGap) {
+            Chain chain = Objects.requireNonNull(done.chain());
+            ChainGap gap = ChainGap.after(chain, highest == null ? null : highest.checkpoint(self.hasher()));
+            blocks.add(chain.append(gap.toBody(), nowMillis, self.signer(), self.hasher())
+                    .head());
+            notes.add(PeerJournal.Part.VERSION.entry(new byte[] {PeerJournal.WITH_GAP}));
+        }
+        if (setup.money().isPresent()) {
+            long formerMillis =
+                    Math.max(nowMillis, highest == null ? 0 : highest.header().timeMillis());
+            RestoredAccount.journal(nowMillis, formerMillis, hasGap, done.met())
+                    .forEach(entry -> notes.add(PeerJournal.Part.MONEY.entry(entry)));
+        }
+        notes.addAll(Peer.journalOfSigned(done.statements(), nowMillis));
+        return LazyEntries.concat(of(setup, nowNanos, journal, blocks), notes);
+    }
 
     /**
      * A journal from which a peer with the whole chain is restored, which takes up none of its earlier sessions.
@@ -28,7 +66,8 @@ public final class RestoredJournal {
                         SeenHead.withoutTheMiddle(parts.heads()),
                         KeptBeacons.latest(parts.beacons()),
                         restored.money().map(MoneyNode::lazyCheckpoint).orElse(parts.money()),
-                        parts.versions())
+                        parts.versions(),
+                        parts.members())
                 .joined();
     }
 }

@@ -428,11 +428,16 @@ public final class LivePeer implements AutoCloseable {
     }
 
     /** Gives the peer a command of its owner; whether there was room for it. */
-    public synchronized boolean command(SessionCommand command) {
+    public boolean command(SessionCommand command) {
+        return command(command.toInput());
+    }
+
+    /** Any command of the owner. It waits while the peer listens. */
+    public synchronized boolean command(Input.Command input) {
         if (life.recollection() == null) {
-            return tell(command.toInput());
+            return tell(input);
         }
-        return waiting.size() < COMMANDS_MAX && waiting.add(command.toInput());
+        return waiting.size() < COMMANDS_MAX && waiting.add(input);
     }
 
     /** Sets for how much a peer is believed; false if this one does not act yet, or has no room for the command. */

@@ -46,6 +46,7 @@ public final class NodeBackup {
             "network.key.former",
             "names",
             "supply",
+            "steward",
             "omerta.yaml",
             "confinement",
             TERMS,

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class Chain {
     private static final StructShape GENESIS_SHAPE = StructShape.of(Block.GENESIS, List.of());
 
+    /** In the first link after a gap, the chain before the gap. */
     private final @Nullable Chain shorter;
+
     private final Chain jump;
     private final Block head;
     private final Hash headHash;
@@ -49,13 +52,14 @@ public final class Chain {
         this.head = head;
         this.headHash = headHash;
         this.height = head.height();
-        this.bytes = head.encodedBytes() + (shorter == null ? 0 : shorter.bytes);
-        if (shorter == null) {
+        if (shorter == null || shorter.height + 1 != height) {
+            this.bytes = head.encodedBytes();
             this.firstHeight = head.height();
             this.jump = this;
             this.span = 0;
             this.nextSpan = 0;
         } else {
+            this.bytes = head.encodedBytes() + shorter.bytes;
             this.firstHeight = shorter.firstHeight;
             this.jump = shorter.span == shorter.nextSpan ? shorter.jump.jump : shorter;
             this.span = (int) (height - jump.height);
@@ -117,7 +121,7 @@ public final class Chain {
     /**
      * This chain and one more block. Where the clock has gone back, the block bears the time of the one before it.
      *
-     * @param body what to record; not of type {@link Block#GENESIS}
+     * @param body what to record; not of type {@link Block#GENESIS}. After a {@link ChainGap} the chain begins with that block
      * @param signer of the owner; the signature is the same each time, so that appending again after a crash is no fork
      * @throws IllegalArgumentException if the signer is another's or the body is too long
      */
@@ -129,7 +133,25 @@ public final class Chain {
             throw new IllegalArgumentException("only the first block of a chain is of type " + Block.GENESIS);
         }
         long timeMillis = Math.max(nowMillis, head.timeMillis());
+        ChainGap gap = ChainGap.in(body);
+        if (gap != null) {
+            long resumed = Math.max(height, gap.knownHeight()) + ChainGap.SKIPPED;
+            return signed(this, resumed, gap.known(), timeMillis, body, signer, hasher);
+        }
         return signed(this, height() + 1, headHash, timeMillis, body, signer, hasher);
+    }
+
+    /** What the owner had of its chain before the last {@link ChainGap}, or null if there is none. */
+    @API(status = API.Status.INTERNAL)
+    public @Nullable Chain beforeGap() {
+        return firstHeight == 0 ? null : Objects.requireNonNull(linkAt(firstHeight)).shorter;
+    }
+
+    /** All blocks that are kept, those before gaps too, oldest first. */
+    @API(status = API.Status.INTERNAL)
+    public Stream<Block> history() {
+        Chain earlier = beforeGap();
+        return Stream.concat(earlier == null ? Stream.empty() : earlier.history(), blocks(height).stream());
     }
 
     /**
@@ -191,7 +213,7 @@ public final class Chain {
         return new Checkpoint(owner(), height(), headHash);
     }
 
-    /** The height of the first block that is kept: 0, or where the chain was pruned. */
+    /** The height of the first block that is kept: 0, or where the chain was pruned or has its last gap. */
     public long firstHeight() {
         return firstHeight;
     }

@@ -5,6 +5,7 @@ import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -53,6 +54,11 @@ public final class PeerViews {
     /** What is known of a peer. */
     public Optional<PeerView> view(PeerId peer) {
         return Optional.ofNullable(acquaintances.get(peer)).map(Acquaintance::view);
+    }
+
+    /** The peers that are known. */
+    public List<PeerId> peers() {
+        return List.copyOf(acquaintances.keySet());
     }
 
     /** How many peers are known. */

@@ -64,6 +64,7 @@ public final class OwnChain {
 
     void append(Struct body, long nowMillis) {
         chain = chain.append(body, nowMillis, signer, hasher);
+        entered = Math.max(entered, chain.firstHeight());
         index(chain.head());
     }
 

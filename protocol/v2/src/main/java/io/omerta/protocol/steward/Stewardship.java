@@ -2,7 +2,10 @@ package io.omerta.protocol.steward;
 
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainGap;
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.supply.SupplyPolicy;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -49,6 +52,12 @@ public final class Stewardship {
     private long withdrawnMicros;
     private long height = -1;
 
+    /** When the reserve was last set or recovered. */
+    private long exactMillis;
+
+    private boolean hasGap;
+    private boolean isReserveInDoubt;
+
     /** @param lockIds gives the hash by which a lock is known */
     public Stewardship(Function<Struct, Hash> lockIds) {
         this.lockIds = lockIds;
@@ -56,6 +65,10 @@ public final class Stewardship {
 
     /** Reads the blocks of a chain that it has not read yet. */
     public Stewardship follow(Chain chain) {
+        Chain earlier = height < chain.firstHeight() ? chain.beforeGap() : null;
+        if (earlier != null) {
+            follow(earlier);
+        }
         for (long next = Math.max(height + 1, chain.firstHeight()); next <= chain.height(); next++) {
             add(Objects.requireNonNull(chain.blockAt(next)));
         }
@@ -67,7 +80,9 @@ public final class Stewardship {
         height = block.height();
         Struct body = block.body();
         switch (block.type()) {
-            case SupplyBlocks.RESERVE -> setReserve(body);
+            case SupplyBlocks.RESERVE -> setReserve(body, block.timeMillis());
+            case ChainGap.TYPE -> crossGap();
+            case SupplyBlocks.RECOVERED -> recover(body, block.timeMillis());
             case SupplyBlocks.ADMITTED -> member(body).ifPresent(admitted::add);
             case SupplyBlocks.REMOVED -> member(body).ifPresent(this::remove);
             case SupplyBlocks.PORTION -> announce(body, true);
@@ -79,7 +94,51 @@ public final class Stewardship {
         }
     }
 
-    private void setReserve(Struct body) {
+    private void crossGap() {
+        hasGap = true;
+        isReserveInDoubt = isSteward;
+        pending = null;
+    }
+
+    private void recover(Struct body, long timeMillis) {
+        if (isReserveInDoubt) {
+            reserveMicros = Math.max(0, reserveMicros - Math.max(0, amount(body, "spent")));
+            isReserveInDoubt = false;
+            exactMillis = timeMillis;
+        }
+    }
+
+    /** Whether blocks of the chain are lost. */
+    public boolean hasGap() {
+        return hasGap;
+    }
+
+    /** Whether the reserve is still the one from before a gap. */
+    public boolean isReserveInDoubt() {
+        return isReserveInDoubt;
+    }
+
+    /**
+     * The block that takes the gifts of a gap from the reserve. A ledger does not say which of them were payouts, so all count.
+     *
+     * @param ownLocks of the steward's account, as far as ledgers still have them
+     */
+    public Struct recovery(Chain chain, List<MoneyLock> ownLocks) {
+        Set<Hash> recorded = new TreeSet<>();
+        chain.history().forEach(block -> {
+            if (block.type().equals(LOCK_BLOCK) && block.body().get("lock") instanceof Struct lock) {
+                recorded.add(lockIds.apply(lock));
+            }
+        });
+        long spent = ownLocks.stream()
+                .filter(lock -> lock.rateMicros() == GIFT_RATE && !recorded.contains(lock.id()))
+                .filter(lock -> lock.startSeconds() + RestoredAccount.BACKDATED_SECONDS >= exactMillis / 1_000)
+                .mapToLong(MoneyLock::amountMicros)
+                .reduce(0, Stewardship::sum);
+        return SupplyBlocks.recovered(Math.min(spent, reserveMicros));
+    }
+
+    private void setReserve(Struct body, long timeMillis) {
         long micros = amount(body, "amount");
         long target = amount(body, "target");
         long portion = amount(body, "portion");
@@ -87,6 +146,8 @@ public final class Stewardship {
             withdrawnMicros = sum(withdrawnMicros, Math.max(0, reserveMicros - micros));
             reserveMicros = micros;
             isSteward = micros > 0;
+            isReserveInDoubt = false;
+            exactMillis = timeMillis;
             policy = new SupplyPolicy(target, portion);
             pending = null;
         }

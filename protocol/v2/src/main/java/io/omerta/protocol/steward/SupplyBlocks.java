@@ -15,6 +15,7 @@ public final class SupplyBlocks {
     static final String PORTION = "SUPPLY_PORTION";
     static final String TRANSFER = "SUPPLY_TRANSFER";
     static final String SETTLED = "SUPPLY_SETTLED";
+    static final String RECOVERED = "SUPPLY_RECOVERED";
 
     private SupplyBlocks() {}
 
@@ -47,6 +48,11 @@ public final class SupplyBlocks {
 
     private static Struct payout(String type, PeerId member, long micros, Hash session) {
         return Struct.of(StructShape.of(type, "member", "amount", "session"), member, new Value.Int(micros), session);
+    }
+
+    /** Takes from the reserve what was paid in blocks that are lost. */
+    static Struct recovered(long spentMicros) {
+        return Struct.of(StructShape.of(RECOVERED, "spent"), new Value.Int(spentMicros));
     }
 
     /** Ends a payout whose closing is not on the chain. What was not paid returns to the reserve. */

@@ -14,7 +14,6 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import io.omerta.protocol.wire.Struct;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -36,14 +35,12 @@ final class Promises {
     /** Promises of one kind that are remembered; the lock of the oldest has ended long ago. */
     private static final int PROMISES_MAX = 65_536;
 
-    /** Statements that are told to one who has lost his. */
-    private static final int RECALLED_MAX = 200;
-
     /** A claim that is kept, with what it is worth. */
     private record Kept(Struct statement, long totalMicros) {}
 
     private final MoneyNode node;
     private final StatementWriter writer;
+    private final RestoredAccount restored;
     private final Map<Hash, Hash> witnessed = new LinkedHashMap<>();
     private final Map<Hash, Struct> closings = new LinkedHashMap<>();
     private final Map<Hash, Kept> kept = new LinkedHashMap<>();
@@ -51,11 +48,17 @@ final class Promises {
 
     Promises(MoneyNode node) {
         this.node = node;
+        this.restored = new RestoredAccount(node);
         this.writer =
                 new StatementWriter(node.identity().signer(), node.identity().hasher());
     }
 
+    RestoredAccount restored() {
+        return restored;
+    }
+
     void restore(MoneyEntry entry) {
+        restored.restore(entry);
         if (entry.kind() == Kind.WITNESSED) {
             byte[] both = entry.statement().toByteArray();
             if (both.length == 2 * Hash.BYTES) {
@@ -75,7 +78,7 @@ final class Promises {
 
     /** Entries from which all this is restored, but for what is about locks that are forgotten. */
     List<MoneyEntry> checkpoint() {
-        List<MoneyEntry> entries = new ArrayList<>();
+        List<MoneyEntry> entries = new ArrayList<>(restored.checkpoint());
         long now = node.nowSeconds();
         SignedLock open = openLock();
         if (open != null) {
@@ -103,6 +106,7 @@ final class Promises {
 
     /** Drops claims on locks that are no longer held, as a restart does. */
     void forget() {
+        restored.review();
         kept.keySet().removeIf(lock -> node.held(lock) == null);
         closings.keySet().removeIf(lock -> node.held(lock) == null);
     }
@@ -152,7 +156,7 @@ final class Promises {
     }
 
     private boolean isOpen(MoneyLock own) {
-        return !node.books().isKnown(own.id()) && !isLost(own);
+        return !node.books().isKnown(own.id()) && node.held(own.id()) == null && !isLost(own);
     }
 
     /** The same for somebody who looks: it changes nothing. */
@@ -232,7 +236,8 @@ final class Promises {
         }
         Hash promised = witnessed.get(before);
         if (promised == null) {
-            boolean mayFollow = !node.books().isFollowed(lock)
+            boolean mayFollow = restored.mayWitness()
+                    && !node.books().isFollowed(lock)
                     && node.books().isUncontested(before)
                     && lock.startSeconds() <= node.nowSeconds() + AHEAD_SECONDS
                     && node.books().freeWithMicros(lock, node.mine(lock.amountMicros())) >= 0;
@@ -323,6 +328,10 @@ final class Promises {
             return Optional.empty();
         }
         Optional<Struct> heard = closing(on);
+        if (heard.isEmpty() && !restored.mayClose(on.lock)) {
+            newest(lock).ifPresent(node::hear); // a published receipt pays too, and contradicts no closing
+            return Optional.empty();
+        }
         Struct closing = heard.orElseGet(() -> {
             Optional<Struct> newest = newest(lock);
             long total = newest.flatMap(claim -> node.reader().signedClaim(claim, on.lock))
@@ -348,34 +357,8 @@ final class Promises {
 
     // ---- For who has lost what it wrote
 
-    /** Locks of a peer's account, those that it has signed as a witness, and its closings; the newest if there are many. */
     List<byte[]> signedBy(PeerId peer) {
-        ArrayDeque<byte[]> signed = new ArrayDeque<>();
-        for (Held on : node.held().all()) {
-            if (on.lock.account().equals(peer) || isWitnessedBy(on, peer)) {
-                signed.add(on.statement());
-            }
-            if (on.lock.provider().equals(peer)) {
-                on.claims().stream().filter(Held.Shown::isLast).forEach(closing -> signed.add(closing.statement()));
-            }
-            while (signed.size() > RECALLED_MAX) {
-                signed.remove();
-            }
-        }
-        return List.copyOf(signed);
-    }
-
-    private boolean isWitnessedBy(Held on, PeerId peer) {
-        Hash before = on.lock.before();
-        return before != null
-                && node.books()
-                        .lock(before)
-                        .filter(last -> last.witnesses().contains(peer))
-                        .isPresent()
-                && node.reader()
-                        .parse(on.statement())
-                        .filter(statement -> StatementReader.signers(statement).contains(peer))
-                        .isPresent();
+        return SignedByPeer.statements(node, peer);
     }
 
     /** Whether a statement is a true lock of this peer's account that began after a time, and that it does not know. */
@@ -407,10 +390,22 @@ final class Promises {
         if (signed.get().signers().contains(self) && lock.before() != null) {
             promise(lock.before(), lock.id());
         }
-        if (lock.account().equals(self) && !isPast(lock) && node.hearAsked(statement) != Hearing.Result.NEW) {
-            begin(signed.get());
+        if (lock.account().equals(self) && !isPast(lock)) {
+            recallOwn(signed.get());
         }
         return lock.account().equals(self);
+    }
+
+    private void recallOwn(SignedLock own) {
+        node.parse(ByteString.of(StatementReader.encode(own.struct()))).ifPresent(restored::note);
+        if (!restored.wasRestored()) {
+            if (node.hearAsked(own.struct()) != Hearing.Result.NEW) {
+                begin(own);
+            }
+        } else if (node.nowSeconds() <= own.lock().keptUntilSeconds()) {
+            // An expired lock would come without its claims, and seem to have paid nothing.
+            node.hear(own.struct());
+        }
     }
 
     /** Takes a statement that others hold and this peer has signed in an earlier life. */
@@ -423,8 +418,11 @@ final class Promises {
             Held on = node.held(lock);
             if (on != null
                     && on.lock.provider().equals(self)
+                    && !closings.containsKey(lock)
                     && node.reader().signedClaim(statement, on.lock).isPresent()) {
                 put(closings, lock, statement);
+                node.write(MoneyEntry.of(
+                        Kind.CLOSED, node.nowSeconds(), ByteString.of(StatementReader.encode(statement))));
             }
         }
     }

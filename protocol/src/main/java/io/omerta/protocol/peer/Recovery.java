@@ -1,0 +1,243 @@
+package io.omerta.protocol.peer;
+
+import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainGap;
+import io.omerta.protocol.chain.Checkpoint;
+import io.omerta.protocol.chain.SignedHeader;
+import io.omerta.protocol.host.Input;
+import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.RestoredAccount;
+import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.steward.Stewardship;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a restore that runs within the peer, after {@link ChainRecovery}. It asks every peer that it knows of for the account's last
+ * lock, and tells traces of the lost node from a second running one. {@link RestoredAccount} decides what may be signed meanwhile.
+ */
+public final class Recovery {
+    private static final long TIMER = -20;
+    private static final String CONFIRM = "confirm-restore";
+    private static final long FIRST_RETRY_MILLIS = 2_000;
+    private static final long RETRY_MILLIS_MAX = 60_000;
+
+    /** An older program does not list its peers. Its gossip shows them within this time. */
+    private static final long GOSSIP_MILLIS = 180_000;
+
+    /** Peers that one round asks. */
+    private static final int ASKED_MAX = 32;
+
+    private final PeerParts parts;
+    private final PeerId self;
+    private final LockFetches fetches;
+    private final Set<PeerId> neighbours = new TreeSet<>();
+    private long retryMillis = FIRST_RETRY_MILLIS;
+    private long concludesMillis;
+    private int asked;
+
+    Recovery(PeerParts parts) {
+        this.parts = parts;
+        this.self = parts.setup.identity().peerId();
+        this.fetches = new LockFetches(parts.setup.identity());
+    }
+
+    /** The input by which the owner lets a restored peer sign locks although some peers have not answered. */
+    public static Input.Command confirmation() {
+        return new Input.Command(CONFIRM, new byte[0]);
+    }
+
+    /** See {@link RestoredAccount#formerMillis}. */
+    public static long formerMillis(Peer peer) {
+        return peer.money()
+                .map(money -> RestoredAccount.of(money).formerMillis())
+                .orElse(Long.MIN_VALUE);
+    }
+
+    /** Whether a peer may continue without all its blocks. Protocol v1 reads money from whole chains. */
+    static boolean allowsGap(Peer.Setup setup, long nowMillis) {
+        return setup.money().filter(money -> money.fromMillis() <= nowMillis).isPresent();
+    }
+
+    private @Nullable MoneyNode money() {
+        return parts.v2 == null ? null : parts.v2.node();
+    }
+
+    private @Nullable RestoredAccount restored() {
+        MoneyNode money = money();
+        return money != null && RestoredAccount.of(money).wasRestored() ? RestoredAccount.of(money) : null;
+    }
+
+    /** What this peer answers to one that asks what it has signed. */
+    Recall.Answer answer(PeerId asker) {
+        return Recall.of(money(), parts.views.view(asker), asker, met());
+    }
+
+    private List<PeerId> met() {
+        return Stream.concat(neighbours.stream(), parts.views.peers().stream()).toList();
+    }
+
+    /** Sees each input first, and returns whether it concerns no other part. */
+    boolean takes(Input input, PeerTurn turn) {
+        if (input instanceof Input.MessageReceived message) {
+            return receive(message, turn);
+        } else if (input instanceof Input.TimerFired fired && fired.timer() == TIMER) {
+            askAgain(turn);
+            return true;
+        }
+        return input instanceof Input.Command command && obey(command, turn);
+    }
+
+    private boolean obey(Input.Command input, PeerTurn turn) {
+        RestoredAccount account = restored();
+        PeerCommand command = PeerCommand.of(input);
+        if (command instanceof PeerCommand.NeighbourJoined joined) {
+            neighbours.add(joined.peer());
+            // After the owner's confirmation, a late answer can still prevent a conflict.
+            if (account != null && (account.isAsking() || account.isConfirmedByOwner())) {
+                account.expect(Stream.of(joined.peer()));
+                turn.sendFrame(joined.peer(), Recall.question());
+            }
+        } else if (command instanceof PeerCommand.NeighbourLeft left) {
+            neighbours.remove(left.peer());
+        } else if (input.name().equals(CONFIRM) && account != null) {
+            account.confirm();
+        }
+        return input.name().equals(CONFIRM);
+    }
+
+    /** Sees each input last. */
+    void after(Input input, PeerTurn turn) {
+        RestoredAccount account = restored();
+        if (account == null) {
+            return;
+        }
+        if (input instanceof Input.Start && account.isAsking()) {
+            concludesMillis = account.answers() > 0 ? afterGossip(turn) : 0;
+            expectAll(account);
+            turn.startTimer(TIMER, 0);
+        }
+        if (account.hasTwin()) {
+            turn.refused(PeerRefusal.ANOTHER_SELF, "a lock since the restore");
+        }
+        Stewardship stewardship = parts.reserve.stewardship();
+        if (stewardship.isReserveInDoubt() && account.maySign() && !(input instanceof Input.Start)) {
+            turn.command(new SessionCommand.Record(stewardship.recovery(turn.ownChain(), account.ownLocks())));
+        }
+    }
+
+    /** A whole chain has recorded all peers already. */
+    private static long afterGossip(PeerTurn turn) {
+        return turn.ownChain().firstHeight() > 0 ? turn.nowMillis() + GOSSIP_MILLIS : 0;
+    }
+
+    private void askAgain(PeerTurn turn) {
+        RestoredAccount account = restored();
+        if (account == null || !account.isAsking()) {
+            fetches.clear();
+            return;
+        }
+        conclude(account, turn);
+        List<PeerId> silent = account.silent();
+        for (int i = 0; i < Math.min(ASKED_MAX, silent.size()); i++) {
+            asked = (asked + 1) % silent.size();
+            turn.sendFrame(silent.get(asked), Recall.question());
+        }
+        turn.startTimer(TIMER, retryMillis);
+        retryMillis = Math.min(RETRY_MILLIS_MAX, 2 * retryMillis);
+    }
+
+    private void expectAll(RestoredAccount account) {
+        account.expect(Stream.concat(met().stream(), Recall.peersOf(Objects.requireNonNull(money()))));
+    }
+
+    private void conclude(RestoredAccount account, PeerTurn turn) {
+        expectAll(account);
+        if (turn.nowMillis() >= concludesMillis) {
+            account.conclude();
+        }
+    }
+
+    private boolean receive(Input.MessageReceived message, PeerTurn turn) {
+        // Questions and answers are sent as bytes, which most simulated messages never become.
+        boolean isRecall = message.parcel() instanceof Parcel.Bytes frame
+                && (Recall.isQuestion(frame.bytes()) || Recall.isAnswer(frame.bytes()));
+        if (!isRecall && fetches.isEmpty()) {
+            return false;
+        }
+        PeerId from = parts.setup.addresses().peer(message.from()).orElse(null);
+        RestoredAccount account = restored();
+        if (from != null && isRecall && Recall.isQuestion(message.payload())) {
+            turn.sendFrame(from, answer(from).toFrame());
+            return true;
+        } else if (from == null || account == null) {
+            return false;
+        } else if (!isRecall) {
+            return fetches.receive(from, message.parcel(), account, turn);
+        } else if (account.isAsking() || account.isConfirmedByOwner()) {
+            take(from, Recall.parse(message.payload()), account, turn);
+        }
+        return true;
+    }
+
+    /** @param answer null if it cannot be read, as when an older program has made it too long */
+    private void take(PeerId from, Recall.@Nullable Answer answer, RestoredAccount account, PeerTurn turn) {
+        if (answer != null) {
+            answer.signed().forEach(statement -> account.recall(statement.toByteArray()));
+            NodeIdentity identity = parts.setup.identity();
+            SignedHeader head = answer.head();
+            if (head != null
+                    && head.header().owner().equals(self)
+                    && head.isSignedByOwner(identity.hasher(), identity.verifier())) {
+                meetOwn(head, turn);
+            }
+        }
+        if (!account.silent().contains(from)) {
+            return;
+        }
+        Optional.ofNullable(answer)
+                .flatMap(Recall.Answer::peers)
+                .ifPresentOrElse(peers -> account.expect(peers.stream()), () -> concludesMillis = afterGossip(turn));
+        if (answer == null || answer.mayLackLastLock()) {
+            fetches.begin(from, account, turn);
+        } else {
+            account.answered(from);
+            conclude(account, turn);
+        }
+    }
+
+    /** Takes a verified head of the own identity. */
+    void meetOwn(SignedHeader head, PeerTurn turn) {
+        Chain own = turn.ownChain();
+        Checkpoint told = head.checkpoint(parts.setup.identity().hasher());
+        RestoredAccount account = restored();
+        if (own.contains(told)) {
+            return;
+        }
+        if (account == null || !allowsGap(parts.setup, turn.nowMillis())) {
+            turn.refused(PeerRefusal.ANOTHER_SELF, "height " + told.height());
+        } else if (head.header().timeMillis() > account.formerMillis()) {
+            if (!isBeforeGap(own, told)) {
+                turn.refused(PeerRefusal.ANOTHER_SELF, "height " + told.height());
+            }
+        } else if (told.height() >= own.firstHeight()) {
+            // Only a peer that was offline at the restore knew these blocks.
+            account.noteGap();
+            turn.append(PeerJournal.Part.VERSION, new byte[] {PeerJournal.WITH_GAP});
+            turn.command(new SessionCommand.Record(ChainGap.after(own, told).toBody()));
+        }
+    }
+
+    private static boolean isBeforeGap(Chain chain, Checkpoint block) {
+        Chain earlier = chain.beforeGap();
+        return earlier != null && (earlier.contains(block) || isBeforeGap(earlier, block));
+    }
+}
