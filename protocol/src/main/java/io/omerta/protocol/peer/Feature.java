@@ -5,7 +5,9 @@ public enum Feature {
     /** Most statements are announced with the next greeting, not at once. */
     LAZY_ANNOUNCEMENTS(0),
     /** A chain head is sent when it changes and every ten minutes, and is not forwarded. */
-    QUIET_CHAINS(1);
+    QUIET_CHAINS(1),
+    /** Neighbours compare the signed member list. */
+    MEMBER_LISTS(2);
 
     private final int bit;
 

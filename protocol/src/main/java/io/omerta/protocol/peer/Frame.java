@@ -4,6 +4,7 @@ import io.omerta.protocol.chain.ChainSegment;
 import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.envelope.Mail;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.members.Membership;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,9 @@ public record Frame(Kind kind, Parcel content) {
         /** A {@link ChainPage} of the sender's own chain that nobody has asked for; peers of earlier versions ignore it. */
         NEW_BLOCKS(8, ChainSegment.ENCODED_BYTES_MAX + 256),
         /** The {@link Feature}s that the sender offers; older releases ignore it. */
-        FEATURES(9, Negotiation.PAYLOAD_BYTES_MAX);
+        FEATURES(9, Negotiation.PAYLOAD_BYTES_MAX),
+        /** A step of comparing member lists, on links with {@link Feature#MEMBER_LISTS}. */
+        MEMBERS(10, Membership.ENCODED_BYTES_MAX);
 
         private final byte tag;
         private final int payloadBytesMax;

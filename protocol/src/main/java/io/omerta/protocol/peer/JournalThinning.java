@@ -17,6 +17,10 @@ public final class JournalThinning {
     private final long batchBytes;
     private final List<byte[]> others = new ArrayList<>();
     private List<byte[]> sessions = new ArrayList<>();
+
+    /** The last entry of the member list, which replaces the earlier ones. */
+    private List<byte[]> members = List.of();
+
     private long otherBytes;
     private long keptBytes;
     private long newBytes;
@@ -37,6 +41,10 @@ public final class JournalThinning {
      * @throws IllegalArgumentException if it was written by a later version of the program
      */
     public void add(byte[] entry) {
+        if (PeerJournal.Part.MEMBERS.wrote(entry)) {
+            members = List.of(entry);
+            return;
+        }
         List<byte[]> ofSession = PeerJournal.split(List.of(entry)).sessions();
         if (ofSession.isEmpty()) {
             others.add(entry);
@@ -83,6 +91,7 @@ public final class JournalThinning {
             thin();
         }
         List<byte[]> entries = new ArrayList<>(others);
+        entries.addAll(members);
         sessions.forEach(entry -> entries.add(PeerJournal.Part.SESSIONS.entry(entry)));
         return entries;
     }

@@ -12,6 +12,9 @@ import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.MemberNode;
+import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -160,6 +163,16 @@ public final class Peer implements Machine {
         return Optional.ofNullable(parts.v2).map(ProtocolV2::node);
     }
 
+    /** The member list in force here. */
+    public Membership members() {
+        return memberNode().map(MemberNode::membership).orElse(Membership.NONE);
+    }
+
+    /** The part that compares member lists, if this peer runs protocol v2. To be read between two inputs only. */
+    public Optional<MemberNode> memberNode() {
+        return Optional.ofNullable(parts.v2).map(ProtocolV2::members);
+    }
+
     /** Whether both ends of the link to a neighbour have offered a feature. */
     public boolean uses(PeerId neighbour, Feature feature) {
         return parts.negotiation.uses(neighbour, feature);
@@ -258,6 +271,7 @@ public final class Peer implements Machine {
             version.beforeInput(turn);
         }
         PeerCommand own = input instanceof Input.Command command ? PeerCommand.of(command) : null;
+        MemberCommand ofList = input instanceof Input.Command command ? MemberCommand.of(command) : null;
         if (input instanceof Input.Start start) {
             start(PeerJournal.split(start.journal()), turn);
         } else if (input instanceof Input.MessageReceived message) {
@@ -266,6 +280,8 @@ public final class Peer implements Machine {
             expire(fired.timer(), turn);
         } else if (own != null) {
             obey(own, turn);
+        } else if (ofList != null && parts.v2 != null) {
+            parts.v2.obey(ofList, turn);
         } else {
             parts.sessions.on(nowNanos, input, turn.ofSessions());
         }
@@ -310,7 +326,7 @@ public final class Peer implements Machine {
         }
         switch (frame.kind()) {
             case CHAIN_REQUEST -> parts.exchange.receiveRequest(from.get(), frame.payload(), turn.nowMillis(), turn);
-            case MONEY -> passToItsVersion(from.get(), frame, turn);
+            case MONEY, MEMBERS -> passToItsVersion(from.get(), frame, turn);
             case CHAIN_PAGE -> parts.exchange.receivePage(from.get(), frame.payload(), turn.nowMillis(), turn);
             case NEW_BLOCKS -> chains.receiveNewBlocks(from.get(), frame.payload(), turn);
             case FEATURES -> receiveFeatures(from.get(), frame.payload(), turn);
@@ -322,7 +338,7 @@ public final class Peer implements Machine {
         if (parts.negotiation.receive(from, payload, turn)) {
             parts.gossip.setQuiet(from, uses(from, Feature.QUIET_CHAINS));
             for (ProtocolVersion version : parts.versions) {
-                version.onNegotiated(from, parts.negotiation);
+                version.onNegotiated(from, parts.negotiation, turn);
             }
         }
     }

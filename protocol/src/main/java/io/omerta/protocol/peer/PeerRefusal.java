@@ -21,7 +21,9 @@ public enum PeerRefusal {
     /** A chain that is longer than is kept of anybody. */
     CHAIN_TOO_LONG("chain too long"),
     /** A head that this peer has signed, but not in this life: somebody else has its key, or it has lost what it wrote. */
-    ANOTHER_SELF("signed by another node of this identity");
+    ANOTHER_SELF("signed by another node of this identity"),
+    /** A member list that is malformed or forged, or that this peer may not sign; the detail tells which. */
+    MEMBER_LIST("member list not taken");
 
     private final String label;
 

@@ -1,6 +1,8 @@
 package io.omerta.protocol.peer;
 
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.MemberNode;
 import io.omerta.protocol.money.node.MoneyEffects;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
@@ -30,6 +32,7 @@ final class ProtocolV2 implements ProtocolVersion {
     private static final long SILENCE_MILLIS = 3 * MoneyNode.TICK_MILLIS;
 
     private final MoneyNode node;
+    private final MemberNode members;
     private final PeerObserver observer;
     private final Checkups checkups;
     private final ReserveGuard reserve;
@@ -47,6 +50,7 @@ final class ProtocolV2 implements ProtocolVersion {
 
     ProtocolV2(Peer.Setup setup, MoneySetup money, ReserveGuard reserve, PeerObserver observer) {
         this.node = new MoneyNode(setup.identity(), money, observer.ofMoney());
+        this.members = new MemberNode(setup.identity());
         this.observer = observer;
         this.checkups = new Checkups(
                 setup.identity(),
@@ -90,7 +94,12 @@ final class ProtocolV2 implements ProtocolVersion {
     }
 
     @Override
-    public void onNegotiated(PeerId neighbour, Negotiation negotiation) {
+    public void onNegotiated(PeerId neighbour, Negotiation negotiation, PeerTurn turn) {
+        if (negotiation.uses(neighbour, Feature.MEMBER_LISTS)) {
+            members.join(neighbour, new MemberTurn(turn, node));
+        } else {
+            members.leave(neighbour);
+        }
         if (negotiation.uses(neighbour, Feature.LAZY_ANNOUNCEMENTS)) {
             node.announceLazilyTo(neighbour);
         }
@@ -100,10 +109,15 @@ final class ProtocolV2 implements ProtocolVersion {
         silent.remove(neighbour);
         mute.remove(neighbour);
         node.leave(neighbour);
+        members.leave(neighbour);
     }
 
     @Override
     public boolean onFrame(PeerId from, Frame frame, PeerTurn turn) {
+        if (frame.kind() == Frame.Kind.MEMBERS) {
+            members.receive(from, frame.content(), new MemberTurn(turn, node));
+            return true;
+        }
         if (frame.kind() != Frame.Kind.MONEY) {
             return false;
         }
@@ -112,6 +126,14 @@ final class ProtocolV2 implements ProtocolVersion {
         }
         node.receive(from, frame.content(), turn.nowMillis());
         return true;
+    }
+
+    void obey(MemberCommand command, PeerTurn turn) {
+        members.obey(command, turn.ownChain(), new MemberTurn(turn, node));
+    }
+
+    MemberNode members() {
+        return members;
     }
 
     MoneyNode node() {
@@ -145,6 +167,7 @@ final class ProtocolV2 implements ProtocolVersion {
     @Override
     public void start(PeerJournal journal, PeerTurn turn) {
         node.start(journal.money(), turn.nowMillis());
+        members.start(journal.members(), new MemberTurn(turn, node));
         isStarted = true;
         turn.startTimer(TICK_TIMER, MoneyNode.TICK_MILLIS);
     }
@@ -153,6 +176,7 @@ final class ProtocolV2 implements ProtocolVersion {
     public void onTimer(long timer, PeerTurn turn) {
         if (timer == TICK_TIMER) {
             node.tick(turn.nowMillis());
+            members.tick(new MemberTurn(turn, node));
             silent.entrySet().removeIf(neighbour -> {
                 boolean isOver = turn.nowMillis() - neighbour.getValue() >= SILENCE_MILLIS;
                 if (isOver) {

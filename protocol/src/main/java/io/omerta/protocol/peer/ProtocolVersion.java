@@ -40,7 +40,7 @@ interface ProtocolVersion {
     default void onTimer(long timer, PeerTurn turn) {}
 
     /** A neighbour has announced its features. */
-    default void onNegotiated(PeerId neighbour, Negotiation negotiation) {}
+    default void onNegotiated(PeerId neighbour, Negotiation negotiation, PeerTurn turn) {}
 
     /** Chain gossip has sent its keepalives. */
     default void onKeepalive(PeerTurn turn) {}

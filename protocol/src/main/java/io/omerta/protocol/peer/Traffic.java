@@ -72,7 +72,7 @@ public final class Traffic {
             case MONEY -> length <= GREETING_BYTES_MAX ? Kind.GREETING : Kind.STATEMENTS;
             case GOSSIP -> Kind.HEADS;
             case CHAIN_REQUEST, CHAIN_PAGE, NEW_BLOCKS -> Kind.BLOCKS;
-            case FEATURES -> Kind.LINK;
+            case FEATURES, MEMBERS -> Kind.LINK;
         };
     }
 }

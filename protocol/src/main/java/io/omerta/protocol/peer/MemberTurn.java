@@ -1,0 +1,38 @@
+package io.omerta.protocol.peer;
+
+import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.members.MemberEffects;
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import java.util.TreeSet;
+
+/** Connects the member list to a peer's frames, journal, chain and ledger during one input. */
+record MemberTurn(PeerTurn turn, MoneyNode money) implements MemberEffects {
+    @Override
+    public void send(PeerId to, Parcel payload) {
+        turn.send(to, Frame.Kind.MEMBERS, payload);
+    }
+
+    @Override
+    public void store(Parcel entry) {
+        turn.append(PeerJournal.Part.MEMBERS, entry.bytes());
+    }
+
+    @Override
+    public void record(Struct body) {
+        turn.command(new SessionCommand.Record(body));
+    }
+
+    @Override
+    public void changed(Membership membership) {
+        money.listMembers(new TreeSet<>(membership.listed()));
+    }
+
+    @Override
+    public void refused(String why) {
+        turn.refused(PeerRefusal.MEMBER_LIST, why);
+    }
+}

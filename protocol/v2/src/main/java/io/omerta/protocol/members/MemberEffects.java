@@ -1,0 +1,22 @@
+package io.omerta.protocol.members;
+
+import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+
+/** What a {@link MemberNode} asks of its peer. */
+public interface MemberEffects {
+    void send(PeerId to, Parcel payload);
+
+    /** Journals an entry that replaces all earlier ones. It is durable before anything that is sent after it. */
+    void store(Parcel entry);
+
+    /** Appends a block to the node's own chain. */
+    void record(Struct body);
+
+    /** The node has another list or steward now. */
+    void changed(Membership membership);
+
+    /** A message or command had no effect. */
+    void refused(String why);
+}

@@ -1,0 +1,248 @@
+package io.omerta.protocol.members;
+
+import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.Parsed;
+import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a node's member list equal to its neighbours', and signs lists if the node is the steward.
+ *
+ * <p>A node offers its headers when a link opens and after each change, and repeats the offer at each tick until it is answered. It
+ * requests a newer list from one neighbour, and from others at each tick. Links that agree carry nothing.
+ */
+public final class MemberNode {
+    /** Lists that are requested, or sent to one neighbour, between two ticks. Bounds what even a steward can make a node write. */
+    static final int LISTS_PER_TICK = 8;
+
+    /** Neighbours that are asked at a tick, since the first may withhold the list. */
+    private static final int RETRIES_PER_TICK = 4;
+
+    private static final class Link {
+        @Nullable
+        Appointment appointment;
+
+        /** Of the neighbour's list, as a verified header shows it. */
+        long number;
+
+        boolean hasAnswered;
+        boolean owesList;
+        long askedTick = -1;
+        int listsSent;
+    }
+
+    private final NodeIdentity identity;
+    private final TreeMap<PeerId, Link> links = new TreeMap<>();
+    private Membership state = Membership.NONE;
+    private long highestSeen;
+    private long serial;
+    private long ticks;
+    private int requests;
+
+    public MemberNode(NodeIdentity identity) {
+        this.identity = identity;
+    }
+
+    public Membership membership() {
+        return state;
+    }
+
+    /** The appointment that a neighbour claims to follow. */
+    public Optional<Appointment> appointmentOf(PeerId neighbour) {
+        return Optional.ofNullable(links.get(neighbour)).map(link -> link.appointment);
+    }
+
+    /** @throws IllegalArgumentException if the last entry is not of this release */
+    public void start(List<byte[]> journal, MemberEffects effects) {
+        if (journal.isEmpty()) {
+            return;
+        }
+        if (!(Membership.CODEC.parse(journal.get(journal.size() - 1)) instanceof Parsed.Read<Membership> read)) {
+            throw new IllegalArgumentException(
+                    "the journal's member list was written by a later version of the program");
+        }
+        state = read.record();
+        effects.changed(state);
+    }
+
+    /** A link has negotiated member lists, perhaps anew because the neighbour has restarted. */
+    public void join(PeerId neighbour, MemberEffects effects) {
+        Link link = links.computeIfAbsent(neighbour, peer -> new Link());
+        link.hasAnswered = state.appointment == null;
+        offer(neighbour, link, effects);
+    }
+
+    public void leave(PeerId neighbour) {
+        links.remove(neighbour);
+    }
+
+    /** To be called about once a minute. */
+    public void tick(MemberEffects effects) {
+        ticks++;
+        requests = 0;
+        links.forEach((neighbour, link) -> {
+            link.listsSent = 0;
+            offer(neighbour, link, effects);
+        });
+        if (state.wants(highestSeen)) {
+            request(RETRIES_PER_TICK, effects);
+        }
+    }
+
+    /** @param chain the node's own */
+    public void obey(MemberCommand command, Chain chain, MemberEffects effects) {
+        TreeSet<PeerId> members = new TreeSet<>(state.listed());
+        if (command instanceof MemberCommand.Follow follow) {
+            follow(follow.appointment(), effects);
+        } else if ((command instanceof MemberCommand.Admit admit && members.addAll(admit.peers()))
+                || (command instanceof MemberCommand.Remove remove
+                        && members.removeAll(new TreeSet<>(remove.peers())))) {
+            sign(List.copyOf(members), chain, effects);
+        }
+    }
+
+    private void follow(@Nullable Appointment appointment, MemberEffects effects) {
+        if (!Objects.equals(appointment, state.appointment)) {
+            highestSeen = 0;
+            links.values().forEach(link -> link.number = 0);
+            change(new Membership(appointment, null, List.of()), effects);
+        }
+    }
+
+    private void sign(List<PeerId> members, Chain chain, MemberEffects effects) {
+        Appointment own = state.appointment;
+        if (own == null || !own.steward().equals(identity.peerId())) {
+            effects.refused("only the steward signs lists");
+            return;
+        }
+        // A restored steward skips every number that it may have used.
+        long number = 1 + Math.max(Math.max(state.number(), highestSeen), ListBlocks.lastNumber(chain, own));
+        if (state.hasConflict() || state.needsUpgrade() || number > ListHeader.NUMBER_MAX) {
+            effects.refused("no list can follow this one");
+        } else if (members.size() > Membership.MEMBERS_MAX) {
+            effects.refused("a list has at most " + Membership.MEMBERS_MAX + " members");
+        } else {
+            ByteString extensions = state.list == null ? ByteString.of(new byte[0]) : state.list.extensions();
+            ListHeader header = ListHeader.sign(
+                    own, number, own, MemberList.contentHash(members, extensions, identity.hasher()), identity);
+            effects.record(ListBlocks.of(header, identity.hasher()));
+            change(new Membership(own, new MemberList(header, members, extensions), List.of()), effects);
+        }
+    }
+
+    /** A message that overtakes its link's negotiation is dropped; the sender repeats it. */
+    public void receive(PeerId from, Parcel payload, MemberEffects effects) {
+        Link link = links.get(from);
+        if (link == null) {
+            return;
+        }
+        Parsed<ListMessage> parsed = ListMessage.CODEC.parse(payload);
+        if (parsed instanceof Parsed.Read<ListMessage> read) {
+            receive(from, link, read.record(), effects);
+        } else if (parsed instanceof Parsed.Unreadable<ListMessage> unreadable) {
+            effects.refused(unreadable.message());
+        }
+    }
+
+    private void receive(PeerId from, Link link, ListMessage message, MemberEffects effects) {
+        link.appointment = message.appointment();
+        if (message.step() == ListMessage.OFFER) {
+            send(from, ListMessage.ANSWER, message.serial(), effects);
+        } else if (message.step() == ListMessage.ANSWER) {
+            link.hasAnswered |= message.serial() == serial;
+        }
+        Appointment own = state.appointment;
+        if (own == null || !own.equals(message.appointment())) {
+            return;
+        }
+        compare(link, message, own, effects);
+        MemberList list = message.list();
+        if (message.step() == ListMessage.REQUEST && state.list != null && link.listsSent < LISTS_PER_TICK) {
+            link.listsSent++;
+            send(from, ListMessage.LIST, serial, effects);
+        } else if (message.step() == ListMessage.LIST && link.owesList && list != null) {
+            link.owesList = false;
+            take(list, own, effects);
+        }
+        if (state.wants(highestSeen)
+                && links.values().stream().noneMatch(other -> other.owesList && other.askedTick == ticks)) {
+            request(1, effects);
+        }
+    }
+
+    private void compare(Link link, ListMessage message, Appointment own, MemberEffects effects) {
+        List<ListHeader> known = new ArrayList<>(state.headers());
+        for (ListHeader header : message.headers()) {
+            if (!known.contains(header) && !header.isSignedUnder(own, identity)) {
+                effects.refused("a header that the steward has not signed");
+                return;
+            }
+            highestSeen = Math.max(highestSeen, header.number());
+            if (header.number() == message.number()) {
+                link.number = Math.max(link.number, header.number()); // messages may be reordered
+            }
+            for (ListHeader other : known) {
+                if (!state.hasConflict() && other.conflictsWith(header)) {
+                    change(new Membership(own, state.list, List.of(other, header)), effects);
+                }
+            }
+            known.add(header);
+        }
+    }
+
+    private void take(MemberList list, Appointment own, MemberEffects effects) {
+        if (!state.wants(list.header().number())) {
+            return;
+        }
+        if (list.isSignedUnder(own, identity)) {
+            change(new Membership(own, list, state.conflict), effects);
+        } else {
+            effects.refused("a list that the steward has not signed");
+        }
+    }
+
+    /** Asks those neighbours with a newer list that were asked longest ago. */
+    private void request(int count, MemberEffects effects) {
+        links.entrySet().stream()
+                .filter(each -> state.wants(each.getValue().number))
+                .sorted(Comparator.comparingLong(each -> each.getValue().askedTick))
+                .limit(Math.min(count, LISTS_PER_TICK - requests))
+                .forEachOrdered(each -> {
+                    requests++;
+                    each.getValue().owesList = true;
+                    each.getValue().askedTick = ticks;
+                    send(each.getKey(), ListMessage.REQUEST, serial, effects);
+                });
+    }
+
+    private void change(Membership next, MemberEffects effects) {
+        state = next;
+        serial++;
+        effects.store(Membership.CODEC.parcel(next));
+        effects.changed(next);
+        links.forEach((neighbour, link) -> {
+            link.hasAnswered = false;
+            offer(neighbour, link, effects);
+        });
+    }
+
+    private void offer(PeerId neighbour, Link link, MemberEffects effects) {
+        if (!link.hasAnswered) {
+            send(neighbour, ListMessage.OFFER, serial, effects);
+        }
+    }
+
+    private void send(PeerId to, long step, long ofOffer, MemberEffects effects) {
+        effects.send(to, ListMessage.CODEC.parcel(ListMessage.of(step, ofOffer, state)));
+    }
+}
