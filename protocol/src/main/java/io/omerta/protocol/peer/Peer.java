@@ -264,12 +264,27 @@ public final class Peer implements Machine {
         return money().map(money -> money.signedBy(peer)).orElse(List.of());
     }
 
+    Recall.Answer recalled(PeerId asker) {
+        return parts.recovery.answer(asker);
+    }
+
     @Override
     public void on(long nowNanos, Input input, Effects effects) {
         PeerTurn turn = new PeerTurn(parts, nowNanos, effects);
         for (ProtocolVersion version : parts.versions) {
             version.beforeInput(turn);
         }
+        if (!parts.recovery.takes(input, turn)) {
+            dispatch(input, turn);
+        }
+        parts.recovery.after(input, turn);
+        turn.settle();
+        for (ProtocolVersion version : parts.versions) {
+            version.afterInput(turn);
+        }
+    }
+
+    private void dispatch(Input input, PeerTurn turn) {
         PeerCommand own = input instanceof Input.Command command ? PeerCommand.of(command) : null;
         MemberCommand ofList = input instanceof Input.Command command ? MemberCommand.of(command) : null;
         if (input instanceof Input.Start start) {
@@ -283,11 +298,7 @@ public final class Peer implements Machine {
         } else if (ofList != null && parts.v2 != null) {
             parts.v2.obey(ofList, turn);
         } else {
-            parts.sessions.on(nowNanos, input, turn.ofSessions());
-        }
-        turn.settle();
-        for (ProtocolVersion version : parts.versions) {
-            version.afterInput(turn);
+            parts.sessions.on(turn.nowNanos, input, turn.ofSessions());
         }
     }
 

@@ -46,6 +46,7 @@ final class PeerParts {
     final List<ProtocolVersion> versions;
 
     final ReserveGuard reserve;
+    final Recovery recovery;
 
     PeerParts(Peer.Setup setup, PeerObserver observer, UnaryOperator<NativeLibrary> senses, Programs programs) {
         NodeIdentity identity = setup.identity();
@@ -92,6 +93,7 @@ final class PeerParts {
         this.sessions = new SessionHost(sessionSetup, results);
         this.heads = new HourlyAllowance(limits.headsPerHour());
         this.given = new GivenBlocks(identity.hasher());
+        this.recovery = new Recovery(this);
     }
 
     private Chain ownChain() {

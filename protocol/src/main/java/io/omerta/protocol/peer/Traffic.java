@@ -60,6 +60,11 @@ public final class Traffic {
         return copy;
     }
 
+    /** What a frame is for. */
+    public static Kind kindOf(Parcel frame) {
+        return kindOf(frame, frame.length());
+    }
+
     private static Kind kindOf(Parcel frame, int length) {
         Frame.Kind kind = length == 0
                 ? null

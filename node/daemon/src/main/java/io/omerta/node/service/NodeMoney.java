@@ -67,7 +67,7 @@ final class NodeMoney {
         terms();
         Wallet wallet = look(Wallet::of);
         Chain chain = node.look(peer -> peer.chain());
-        List<Struct> locks = chain.blocks(chain.height()).stream()
+        List<Struct> locks = chain.history()
                 .filter(block -> block.type().equals(LOCKED))
                 .map(block -> (Struct) block.body().get("lock"))
                 .toList();
@@ -201,7 +201,7 @@ final class NodeMoney {
     /** What own closings say, each lock once. */
     private static long total(Chain chain, String type) {
         TreeMap<Hash, Long> totals = new TreeMap<>();
-        for (Block block : chain.blocks(chain.height())) {
+        for (Block block : chain.history().toList()) {
             if (block.type().equals(type)
                     && block.body().get("closing") instanceof Struct closing
                     && closing.get("lock") instanceof Hash lock
