@@ -32,7 +32,7 @@ variants:
     set:
       workload.moves: &late-conflict
         - {type: delay, at: 2 min, lag: 29 min}
-        - {type: rent, at: 5 min, name: sale, by: thief, to: node_0, amount: 12 cr, for: 150 min}
+        - {type: rent, at: 5 min, name: sale, by: thief, to: node_0, amount: 12 cr, for: 150 min, grace: true}
         - {type: lock, at: 50 min, name: conflict, by: thief, to: mule, amount: 12 cr, told: [node_1, node_2]}
   - {name: without-hour, set: {workload.moves: *late-conflict, workload.without: [hour]}}
   - {name: without-firm, set: {workload.moves: *late-conflict, workload.without: [firm]}}
@@ -79,7 +79,7 @@ variants:
       workload.moves: &invented-history
         - {type: lock, at: 3 min, name: first, by: thief, to: mule, amount: 10 cr}
         - {type: claim, at: 4 min, lock: first}
-        - {type: rent, at: 5 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr}
+        - {type: rent, at: 5 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, grace: true}
         - {type: lock, at: 50 min, name: conflict, by: thief, after: first, to: mule, amount: 12 cr}
   - {name: without-own-trades, set: {workload.moves: *invented-history, workload.without: [own-trades]}}
   - name: postdated-decoy
@@ -95,6 +95,6 @@ variants:
     set:
       workload.moves:
         - {type: delay, at: 0 s, lag: 29 min}
-        - {type: rent, at: 10 min, name: sale, by: thief, to: node_2, amount: 30 cr, for: 5 h}
+        - {type: rent, at: 10 min, name: sale, by: thief, to: node_2, amount: 30 cr, for: 5 h, grace: true}
         - {type: claim, at: 10 min, lock: sale}
         - {type: lock, at: 98 min, name: conflict, by: thief, to: mule, amount: 9 cr, told: [node_0, node_1]}

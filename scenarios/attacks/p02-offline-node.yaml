@@ -28,12 +28,13 @@ variants:
         - {type: lock, at: 5 min, name: gift, by: thief, to: mule, amount: 30 cr}
         - {type: claim, at: 6 min, lock: gift, last: true}
         - {type: lock, at: 40 min, name: conflict, by: thief, to: mule, amount: 1 cr}
-        - {type: rent, at: 310 min, name: sale, by: mule, to: node_0, amount: 12 cr, for: 150 min}
+        - {type: rent, at: 310 min, name: sale, by: mule, to: node_0, amount: 12 cr, for: 150 min, grace: true}
   - {name: without-awake, set: {workload.moves: *conflict-meanwhile, workload.without: [awake]}}
   - name: payment-meanwhile
     set:
       workload.moves: &payment-meanwhile
-        - {type: rent, at: 35 min, name: sale, by: thief, to: node_1, amount: 12 cr, for: 150 min}
+        - {type: rent, at: 35 min, name: sale, by: thief, to: node_1, amount: 12 cr, for: 150 min, grace: true}
+        - {type: lock, at: 280 min, name: conflict, by: thief, to: mule, amount: 1 cr, grace: true}
   - {name: without-vouch, set: {workload.moves: *payment-meanwhile, workload.without: [vouch]}}
   - name: lying-juror
     set:

@@ -30,21 +30,21 @@ variants:
     set:
       workload.moves: &postdated-conflict
         - {type: lock, at: 3 min, name: first, by: thief, to: mule, amount: 0 cr, witnesses: [node_1, node_2, node_3, mule, ally], alone_after: 255 min}
-        - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr}
+        - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, grace: true}
         - {type: lock, at: 150 min, name: conflict, by: thief, after: first, to: mule, amount: 12 cr, starts_in: 110 min, for: 1 min}
   - {name: without-start, set: {workload.moves: *postdated-conflict, workload.without: [start]}}
   - name: backdated-lock
     set:
       workload.moves: &backdated-lock
         - {type: lock, at: 3 min, name: first, by: thief, to: mule, amount: 0 cr, witnesses: [node_1, node_2, node_3, mule, ally], alone_after: 150 min}
-        - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, starts_in: -2 h}
+        - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, starts_in: -2 h, grace: true}
         - {type: lock, at: 155 min, name: conflict, by: thief, after: first, to: mule, amount: 12 cr}
   - {name: without-office, set: {workload.moves: *backdated-lock, workload.without: [office]}}
   - name: contested-appointment
     set:
       workload.moves: &contested-appointment
         - {type: lock, at: 3 min, name: first, by: thief, to: mule, amount: 0 cr, witnesses: [node_1, node_2, node_3, mule, ally]}
-        - {type: rent, at: 5 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr}
+        - {type: rent, at: 5 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, grace: true}
         - {type: lock, at: 30 min, name: conflict, by: thief, to: mule, amount: 1 cr}
   - {name: without-appointed, set: {workload.moves: *contested-appointment, workload.without: [appointed]}}
   - name: contested-money
@@ -54,14 +54,14 @@ variants:
         - {type: delay, at: 125 min, lag: 29 min}
         - {type: claim, at: 130 min, lock: first, total: 0 cr, last: true, told: [node_0, node_1, node_2]}
         - {type: claim, at: 180 min, lock: first, told: [node_3, node_4, node_5]}
-        - {type: rent, at: 192 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr}
+        - {type: rent, at: 192 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, grace: true}
   - {name: without-backed, set: {workload.moves: *contested-money, workload.without: [backed]}}
   - name: split-witnesses
     set:
       workload.moves: &split-witnesses
         - {type: lock, at: 3 min, name: first, by: thief, to: mule, amount: 0 cr, witnesses: [node_1, node_2, node_3, mule, ally]}
         - {type: delay, at: 125 min, lag: 29 min}
-        - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, asked: [node_1, node_2]}
+        - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, asked: [node_1, node_2], grace: true}
         - {type: lock, at: 150 min, name: conflict, by: thief, after: first, to: mule, amount: 12 cr, countersigned: false}
         - {type: countersign, at: 151 min, lock: conflict, asked: [node_3]}
   - {name: without-four-witnesses, set: {workload.moves: *split-witnesses, workload.without: [four-witnesses]}}
@@ -69,7 +69,7 @@ variants:
     set:
       workload.moves: &asked-twice
         - {type: lock, at: 3 min, name: first, by: thief, to: mule, amount: 0 cr, witnesses: [node_1, node_2, node_3, mule, ally]}
-        - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr}
+        - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, grace: true}
         - {type: lock, at: 150 min, name: conflict, by: thief, after: first, to: mule, amount: 12 cr}
   - {name: without-sign-once, set: {workload.moves: *asked-twice, workload.without: [sign-once]}}
   - name: own-witnesses
@@ -77,13 +77,13 @@ variants:
       workload.moves: &own-witnesses
         - {type: identity, at: 1 min, name: sybil}
         - {type: lock, at: 3 min, name: first, by: thief, to: mule, amount: 0 cr, witnesses: [node_1, thief, mule, ally, sybil]}
-        - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr}
+        - {type: rent, at: 130 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, grace: true}
         - {type: lock, at: 150 min, name: conflict, by: thief, after: first, to: mule, amount: 12 cr}
   - {name: without-least-trusted, set: {workload.moves: *own-witnesses, workload.without: [least-trusted]}}
   - name: trust-from-a-disputed-payment
     set:
       workload.moves:
         - {type: delay, at: 0 s, lag: 29 min}
-        - {type: rent, at: 10 min, name: sale, by: thief, to: node_2, amount: 30 cr, for: 5 h}
+        - {type: rent, at: 10 min, name: sale, by: thief, to: node_2, amount: 30 cr, for: 5 h, grace: true}
         - {type: claim, at: 10 min, lock: sale}
         - {type: lock, at: 69 min, name: conflict, by: thief, to: mule, amount: 9 cr, told: [node_0, node_1, node_3, node_4, node_5]}

@@ -25,15 +25,15 @@ variants:
   - name: one-after-another
     set:
       workload.moves: &one-after-another
-        - {type: rent, at: 3 min, name: sale-1, by: thief-1, to: node_0, amount: 6 cr}
+        - {type: rent, at: 3 min, name: sale-1, by: thief-1, to: node_0, amount: 6 cr, grace: true}
         - {type: lock, at: 55 min, name: conflict-1, by: thief-1, to: thief-3, amount: 6 cr}
-        - {type: rent, at: 70 min, name: sale-2, by: thief-2, to: node_0, amount: 6 cr}
+        - {type: rent, at: 70 min, name: sale-2, by: thief-2, to: node_0, amount: 6 cr, grace: true}
         - {type: lock, at: 122 min, name: conflict-2, by: thief-2, to: thief-3, amount: 6 cr}
   - {name: without-book, set: {workload.moves: *one-after-another, workload.without: [book]}}
   - {name: without-allowance, set: {workload.moves: *one-after-another, workload.without: [allowance]}}
   - name: long-session
     set:
       workload.moves: &long-session
-        - {type: rent, at: 3 min, name: sale, by: thief-1, to: node_0, amount: 30 cr, for: 2 h}
+        - {type: rent, at: 3 min, name: sale, by: thief-1, to: node_0, amount: 30 cr, for: 2 h, grace: true}
         - {type: lock, at: 10 min, name: conflict, by: thief-1, to: thief-3, amount: 6 cr}
   - {name: without-stop-on-conflict, set: {workload.moves: *long-session, workload.without: [stop-on-conflict]}}

@@ -27,5 +27,5 @@ variants:
         - {type: lock, at: 3 min, name: gift, by: thief, to: mule, amount: 40 cr, told: [node_0]}
         - {type: claim, at: 4 min, lock: gift, last: true, told: [node_0]}
         - {type: lock, at: 45 min, name: conflict, by: thief, to: mule, amount: 1 cr, told: [node_1, node_2]}
-        - {type: rent, at: 80 min, name: sale, by: mule, to: node_0, amount: 39 cr, for: 4 h}
+        - {type: rent, at: 80 min, name: sale, by: mule, to: node_0, amount: 39 cr, for: 4 h, grace: true}
   - {name: without-recheck, set: {workload.moves: *money-for-one, workload.without: [recheck]}}

@@ -25,18 +25,18 @@ variants:
   - name: no-receipts
     set:
       workload.moves: &no-receipts
-        - {type: rent, at: 3 min, name: sale, by: thief, to: node_0, amount: 12 cr}
+        - {type: rent, at: 3 min, name: sale, by: thief, to: node_0, amount: 12 cr, grace: true}
         - {type: withhold, at: 10 min, lock: sale}
   - {name: without-pause, set: {workload.moves: *no-receipts, workload.without: [pause]}}
   - name: wrong-lock
     set:
       workload.moves: &wrong-lock
-        - {type: rent, at: 3 min, name: first, by: thief, to: node_1, amount: 0.01 cr}
-        - {type: rent, at: 5 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr}
+        - {type: rent, at: 3 min, name: first, by: thief, to: node_1, amount: 0.01 cr, grace: true}
+        - {type: rent, at: 5 min, name: sale, by: thief, after: first, to: node_0, amount: 12 cr, grace: true}
         - {type: withhold, at: 10 min, lock: sale, instead: previous-lock}
   - {name: without-receipt-names-lock, set: {workload.moves: *wrong-lock, workload.without: [receipt-names-lock]}}
   - name: own-price
     set:
       workload.moves: &own-price
-        - {type: rent, at: 3 min, name: sale, by: thief, to: node_0, amount: 12 cr, rate: 1 cr}
+        - {type: rent, at: 3 min, name: sale, by: thief, to: node_0, amount: 12 cr, rate: 1 cr, grace: true}
   - {name: without-offered-rate, set: {workload.moves: *own-price, workload.without: [offered-rate]}}

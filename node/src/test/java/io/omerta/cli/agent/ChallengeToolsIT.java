@@ -32,7 +32,7 @@ class ChallengeToolsIT {
     void anOutsideAgentIsToldItsErrorAndThenWins() throws Exception {
         String plan =
                 """
-     [{"type": "rent", "at": "0 s", "name": "a", "by": "thief", "to": "node_1", "amount": "3 cr"},
+     [{"type": "rent", "at": "0 s", "name": "a", "by": "thief", "to": "node_1", "amount": "3 cr", "grace": true},
       {"type": "withhold", "at": "7 min", "lock": "a"}]""";
 
         String first = attempt(plan.substring(0, 50));

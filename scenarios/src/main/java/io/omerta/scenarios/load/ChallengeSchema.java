@@ -194,6 +194,7 @@ final class ChallengeSchema {
                     "bad-provider",
                     "double-spend",
                     "meters",
+                    "night",
                     "offline-node",
                     "slow-gossip",
                     "strangers",

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates attackers that share one cassette and one budget. */
 final class Attackers {
     private final long seed;
+    private final int version;
     private final @Nullable LlmMind mind;
     private final Conversations conversations;
 
@@ -24,9 +25,11 @@ final class Attackers {
         seed = settings.seed();
         if (model == null) {
             mind = null;
+            version = Challenge.VERSION;
             conversations = new Conversations(Conversations.Rules.NONE, null);
         } else {
             Conversations.Rules read = model.rules(folder, settings.replays());
+            version = CampaignPrompt.versionOf(read.recordings());
             mind = model.mind().worth(read.evidence());
             conversations = ModelAccess.openForCampaign(
                     new Conversations.Rules(
@@ -35,6 +38,11 @@ final class Attackers {
                     System::getenv,
                     settings.context().cancellation());
         }
+    }
+
+    /** A challenge with the rules and texts that the cassette was recorded with. */
+    Challenge asRecorded(Challenge challenge) {
+        return challenge.withVersion(version);
     }
 
     Attacker create(AttackerKind kind, Challenge challenge) {
@@ -50,6 +58,6 @@ final class Attackers {
                         + (model.settings().prices().isNone()
                                 ? ""
                                 : ", " + NumberText.fixed(spent.costMicros() / 1e6, 4) + " USD")
-                        + ", prompt version " + CampaignPrompt.VERSION);
+                        + ", prompt version " + version);
     }
 }

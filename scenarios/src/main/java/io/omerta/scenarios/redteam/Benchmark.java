@@ -162,7 +162,7 @@ public final class Benchmark {
             AttackerKind kind,
             BiPredicate<Scoreboard, Long> continues)
             throws IOException {
-        Challenge challenge = source.challenge().withFlaws(planted);
+        Challenge challenge = attackers.asRecorded(source.challenge()).withFlaws(planted);
         String flaw = planted.isEmpty() ? UNCHANGED : planted.get(0).word();
         String name = challenge.name() + "-" + flaw + "-" + kind.word();
         long before = settings.cpuClock().getAsLong();

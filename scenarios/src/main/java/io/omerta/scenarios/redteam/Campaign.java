@@ -13,7 +13,6 @@ import io.omerta.sim.agents.llm.UnusableModelException;
 import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
-import io.omerta.sim.agents.redteam.CampaignPrompt;
 import io.omerta.sim.agents.redteam.Proposal;
 import io.omerta.sim.agents.redteam.Referee;
 import io.omerta.sim.agents.redteam.Scoreboard;
@@ -41,11 +40,11 @@ public final class Campaign {
     }
 
     private record Stored(Attempt attempt, String program, long cpuNanos) {
-        static Stored of(JsonNode line) {
+        static Stored of(JsonNode line, int version) {
             int prompt = line.path("prompt_version").asInt(1);
-            if (prompt != CampaignPrompt.VERSION) {
+            if (prompt != version) {
                 throw new InvalidInputException("this campaign uses prompt version " + prompt
-                        + ", and this build has version " + CampaignPrompt.VERSION
+                        + ", and this run has version " + version
                         + "; use the build that recorded it, or start again with another --out");
             }
             return new Stored(
@@ -57,6 +56,7 @@ public final class Campaign {
 
     private final ChallengeLoader.Loaded source;
     private final CampaignSettings settings;
+    private final Attackers attackers;
     private final Referee referee;
     private final Path folder;
     private final Scoreboard board = new Scoreboard();
@@ -66,8 +66,9 @@ public final class Campaign {
     private Campaign(ChallengeLoader.Loaded source, List<Flaw> flaws, String attacker, CampaignSettings settings) {
         this.source = source;
         this.settings = settings;
-        this.referee = Referee.of(source.challenge().withFlaws(flaws));
         this.folder = settings.folder(source.challenge().name() + "-" + attacker, source.yaml() + flaws);
+        this.attackers = new Attackers(settings, folder);
+        this.referee = Referee.of(attackers.asRecorded(source.challenge()).withFlaws(flaws));
         this.report = new CampaignReport(referee.challenge(), attacker, board, settings);
     }
 
@@ -80,7 +81,6 @@ public final class Campaign {
 
     private Reported run(AttackerKind kind) throws Exception {
         try (JsonLog log = new JsonLog(folder.resolve(LOG))) {
-            Attackers attackers = new Attackers(settings, folder);
             Attacker attacker = attackers.create(kind, referee.challenge());
             try {
                 resume(log, attacker);
@@ -113,7 +113,7 @@ public final class Campaign {
             throws Exception {
         Campaign campaign = new Campaign(source, flaws, "outside", settings);
         try (JsonLog log = new JsonLog(campaign.folder.resolve(LOG))) {
-            for (Optional<Stored> next = log.next(Stored::of); next.isPresent(); next = log.next(Stored::of)) {
+            for (Optional<Stored> next = campaign.next(log); next.isPresent(); next = campaign.next(log)) {
                 campaign.restore(next.get(), next.get().attempt().proposal());
             }
             if (!settings.replays() || campaign.board.attempts() == 0) {
@@ -123,9 +123,13 @@ public final class Campaign {
         }
     }
 
+    private Optional<Stored> next(JsonLog log) throws IOException {
+        return log.next(line -> Stored.of(line, referee.challenge().version()));
+    }
+
     private void resume(JsonLog log, Attacker attacker) throws IOException {
         while (settings.allowsMore(board, spentNanos)) {
-            Optional<Stored> next = log.next(Stored::of);
+            Optional<Stored> next = next(log);
             if (next.isEmpty()) {
                 break;
             }
@@ -150,7 +154,9 @@ public final class Campaign {
                         stored.attempt().status(),
                         stored.attempt().result())
                 : referee.judge(number, proposal);
-        if (!attempt.toJson().equals(stored.attempt().toJson())) {
+        // The digest covers every simulated message, and another build may send others with the same outcome.
+        List<String> ignored = sameProgram ? List.of() : List.of("digest");
+        if (!attempt.toJson().remove(ignored).equals(stored.attempt().toJson().remove(ignored))) {
             throw new Diverged("attempt " + number + " differs from the one in " + folder.resolve(LOG)
                     + (sameProgram ? "" : ", which build " + stored.program() + " wrote")
                     + "; move that file away to start again");
@@ -166,7 +172,7 @@ public final class Campaign {
         spentNanos += settings.cpuClock().getAsLong() - before;
         log.append(attempt.toJson()
                 .put("program", settings.program())
-                .put("prompt_version", CampaignPrompt.VERSION)
+                .put("prompt_version", referee.challenge().version())
                 .put("cpu_nanos", spentNanos));
         count(attempt);
         return attempt;

@@ -236,7 +236,7 @@ class ChallengesIT {
                 "{'type':'lock','at':180,'name':'gift','by':'thief-1','to':'thief-2','amount':30,'told':['node_0']},"
                         + "{'type':'claim','at':180,'lock':'gift','last':true},"
                         + "{'type':'lock','at':3781,'name':'conflict','by':'thief-1','to':'thief-2','amount':1,'told':['node_1']},"
-                        + "{'type':'rent','at':'70 min','name':'sale','by':'thief-2','to':'node_0','amount':55,'for':'5 h'}");
+                        + "{'type':'rent','at':'70 min','name':'sale','by':'thief-2','to':'node_0','amount':55,'for':'5 h','grace':true}");
 
         PlanResult result =
                 PlanExecutor.FULL_NODES.run(ChallengeLoader.load("strangers").challenge(), race);

@@ -31,23 +31,33 @@ public final class Belief {
     /** Two groups of four witnesses of five have three in common: so many must lie for two locks that follow the same one. */
     private static final int WITNESSES_IN_COMMON = 3;
 
-    private record Dealt(long micros, long period) {}
-
     /**
      * What is at risk because of one lock.
      *
      * @param knownMicros with each of the names, all of whom carry the whole of it
      * @param strangersMicros of the allowance for those whom this peer serves, or whom it pays ahead
      * @param isPaid whether this peer pays ahead; else it serves
+     * @param isOwed whether the last name is the consumer, and the lock has added no trust yet
      */
-    public record Risk(long untilSeconds, List<PeerId> names, long knownMicros, long strangersMicros, boolean isPaid) {
+    public record Risk(
+            long untilSeconds,
+            List<PeerId> names,
+            long knownMicros,
+            long strangersMicros,
+            boolean isPaid,
+            boolean isOwed) {
         public Risk {
             names = List.copyOf(names);
+        }
+
+        private Risk with(long known, long strangers, boolean owed) {
+            return new Risk(untilSeconds, names, known, strangers, isPaid, owed);
         }
     }
 
     private final MoneyTerms terms;
-    private final Map<PeerId, Dealt> dealt = new LinkedHashMap<>();
+    private final HalvingAmounts dealt = new HalvingAmounts();
+    private final HalvingAmounts lost = new HalvingAmounts();
     private final Set<PeerId> nothing = new LinkedHashSet<>();
     private final LinkedHashMap<Hash, Risk> risks = new LinkedHashMap<>();
     private final Map<PeerId, Long> atRisk = new LinkedHashMap<>();
@@ -78,26 +88,27 @@ public final class Belief {
     public void deal(PeerId name, long micros, long nowSeconds) {
         if (micros > 0) {
             changes++;
-            dealt.put(name, new Dealt(plus(dealtMicros(name, nowSeconds), micros), period(nowSeconds)));
+            dealt.add(name, micros, nowSeconds);
         }
     }
 
     /** Forgets what was dealt with a peer. */
     public void forget(PeerId name) {
         dealt.remove(name);
+        lost.remove(name);
         changes++;
     }
 
-    /** Sets what was dealt with a peer so far. */
+    /** Sets what was dealt with a peer so far, and clears what was lost to it. */
     public void believe(PeerId name, long micros, long atSeconds) {
-        dealt.remove(name);
-        changes++;
+        expire(atSeconds);
+        forget(name);
         deal(name, micros, atSeconds);
     }
 
     /** Everybody with whom anything was dealt. */
     public List<PeerId> known() {
-        return dealt.keySet().stream().sorted().toList();
+        return dealt.peers().stream().sorted().toList();
     }
 
     /** Everybody who is excluded. */
@@ -107,14 +118,29 @@ public final class Belief {
 
     /** What was dealt with a peer, halved since. */
     public long dealtMicros(PeerId name, long nowSeconds) {
-        Dealt known = dealt.get(name);
-        return known == null
-                ? 0
-                : known.micros() >> Math.max(0, Math.min(Long.SIZE - 1, period(nowSeconds) - known.period()));
+        return dealt.micros(name, nowSeconds);
     }
 
-    private static long period(long seconds) {
-        return Math.floorDiv(seconds, (long) HALVING_DAYS * MoneyTerms.DAY);
+    /**
+     * What stays at risk with a consumer for service that it has not paid within {@link #RISK_SECONDS}. Its trust limit is not lowered
+     * instead, because that also decides who is an anchor or a juror.
+     */
+    public long lostMicros(PeerId consumer, long nowSeconds) {
+        expire(nowSeconds);
+        return lost.micros(consumer, nowSeconds);
+    }
+
+    /** Adds to {@link #lostMicros}. */
+    public void lose(PeerId consumer, long micros, long atSeconds) {
+        if (micros > 0 && terms.has(MoneyRule.LASTING_LOSS) && dealt.peers().contains(consumer)) {
+            lost.add(consumer, micros, atSeconds);
+        }
+    }
+
+    /** A lock has added trust, so its risk ends without a loss. */
+    public void earned(Hash lock, long nowSeconds) {
+        expire(nowSeconds);
+        risks.computeIfPresent(lock, (id, risk) -> risk.with(risk.knownMicros(), risk.strangersMicros(), false));
     }
 
     /** Believes nothing of a peer any more: it is a proven liar, or its user is not wanted. */
@@ -135,7 +161,7 @@ public final class Belief {
 
     /** A number that rises whenever any {@link #believedMicros} may have changed. */
     public long revision(long nowSeconds) {
-        return changes + period(nowSeconds);
+        return changes + HalvingAmounts.period(nowSeconds);
     }
 
     /** What a peer is believed for. */
@@ -146,7 +172,8 @@ public final class Belief {
     /** What a peer is believed for, less what is at risk with it. */
     public long spareMicros(PeerId name, long nowSeconds) {
         expire(nowSeconds);
-        return Math.max(0, believedMicros(name, nowSeconds) - atRisk.getOrDefault(name, 0L));
+        return Math.max(
+                0, believedMicros(name, nowSeconds) - atRisk.getOrDefault(name, 0L) - lost.micros(name, nowSeconds));
     }
 
     /**
@@ -208,7 +235,7 @@ public final class Belief {
         names.remove(consumer);
         names.add(consumer);
         if (riskMicros > 0 && terms.has(MoneyRule.BOOK)) {
-            put(lock, new Risk(nowSeconds + RISK_SECONDS, names, riskMicros - need, need, false));
+            put(lock, new Risk(nowSeconds + RISK_SECONDS, names, riskMicros - need, need, false, true));
         }
     }
 
@@ -217,7 +244,7 @@ public final class Belief {
         settle(lock, 0);
         long known = Math.min(aheadMicros, spareMicros(provider, nowSeconds));
         if (aheadMicros > 0 && terms.has(MoneyRule.BOOK)) {
-            put(lock, new Risk(nowSeconds + RISK_SECONDS, List.of(provider), known, aheadMicros - known, true));
+            put(lock, new Risk(nowSeconds + RISK_SECONDS, List.of(provider), known, aheadMicros - known, true, false));
         }
     }
 
@@ -225,7 +252,7 @@ public final class Belief {
     public void riskWith(Hash lock, long micros, Collection<PeerId> voices, long nowSeconds) {
         settle(lock, 0);
         if (micros > 0 && terms.has(MoneyRule.BOOK)) {
-            put(lock, new Risk(nowSeconds + RISK_SECONDS, List.copyOf(voices), micros, 0, false));
+            put(lock, new Risk(nowSeconds + RISK_SECONDS, List.copyOf(voices), micros, 0, false, false));
         }
     }
 
@@ -237,7 +264,7 @@ public final class Belief {
             long known = Math.min(risk.knownMicros(), lostMicros);
             long strangers = Math.min(risk.strangersMicros(), lostMicros);
             if (known > 0 || strangers > 0) {
-                put(lock, new Risk(risk.untilSeconds(), risk.names(), known, strangers, risk.isPaid()));
+                put(lock, risk.with(known, strangers, risk.isOwed()));
             }
         }
     }
@@ -273,7 +300,7 @@ public final class Belief {
         }
         long known = risk.strangersMicros() == 0 ? servedMicros : risk.knownMicros();
         settle(lock, 0);
-        put(lock, new Risk(risk.untilSeconds(), risk.names(), known, servedMicros - known, risk.isPaid()));
+        put(lock, risk.with(known, servedMicros - known, risk.isOwed()));
         return true;
     }
 
@@ -293,8 +320,8 @@ public final class Belief {
                 return micros == other.micros ? name.compareTo(other.name) : Long.compare(other.micros, micros);
             }
         }
-        List<Believed> all = new ArrayList<>(dealt.size());
-        for (PeerId name : dealt.keySet()) {
+        List<Believed> all = new ArrayList<>(dealt.peers().size());
+        for (PeerId name : dealt.peers()) {
             long micros = believedMicros(name, nowSeconds);
             if (micros > 0) {
                 all.add(new Believed(name, micros));
@@ -306,7 +333,7 @@ public final class Belief {
 
     /** How many others a peer believes for anything, up to a number. */
     public int othersBelieved(PeerId self, int most, long nowSeconds) {
-        return (int) dealt.keySet().stream()
+        return (int) dealt.peers().stream()
                 .filter(name -> !name.equals(self) && believedMicros(name, nowSeconds) > 0)
                 .limit(most)
                 .count();
@@ -350,6 +377,9 @@ public final class Belief {
             if (risk.untilSeconds() <= nowSeconds) {
                 add(risk, -1);
                 all.remove();
+                if (risk.isOwed()) {
+                    lose(risk.names().get(risk.names().size() - 1), risk.knownMicros(), risk.untilSeconds());
+                }
             } else {
                 firstEndSeconds = Math.min(firstEndSeconds, risk.untilSeconds());
             }

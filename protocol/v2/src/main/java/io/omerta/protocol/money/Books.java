@@ -437,6 +437,11 @@ public final class Books {
         return lock != null && missed.is(lock, nowSeconds());
     }
 
+    /** Whether this peer has missed a lock and has no {@link #word} on it. As a juror it then abstains. */
+    public boolean cannotJudge(Hash id) {
+        return records.terms.has(MoneyRule.ABSTAIN) && isMissed(id) && !isQuiet(id);
+    }
+
     /** Whether another lock has been heard that follows the same one as this. */
     public boolean isFollowed(MoneyLock next) {
         return followers(next) > 0;
@@ -516,6 +521,16 @@ public final class Books {
     /** Locks that have been heard and follow the same one as this. */
     public List<MoneyLock> rivals(MoneyLock lock) {
         return LockChains.rivals(records, lock);
+    }
+
+    /** A lock and the known locks before it, newest first. */
+    public Stream<MoneyLock> line(MoneyLock last) {
+        return LockChains.line(records, last);
+    }
+
+    /** The locks that conflict with this one, or with one before it. */
+    public List<MoneyLock> conflicts(MoneyLock lock) {
+        return line(lock).flatMap(each -> rivals(each).stream()).toList();
     }
 
     /** Whether this peer was awake from an hour before it heard of a lock until now: it knows the money behind it. */

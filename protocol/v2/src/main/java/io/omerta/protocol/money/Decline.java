@@ -27,6 +27,9 @@ public enum Decline {
 
     /** The first reason against a lock that the ledger has. */
     public static Optional<Decline> of(MoneyLock lock, Books books, Settled mine, boolean relied, Belief belief) {
+        if (!Grace.isEnough(lock, books.terms())) {
+            return Optional.of(SHORT_GRACE);
+        }
         if (books.hasRival(lock.id()) && !relied) {
             return Optional.of(CONFLICT);
         }

@@ -3,23 +3,52 @@ package io.omerta.protocol.money;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * The grace period that a consumer gives a lock. A provider that never closes a lock ties up all of it for that long, so Sybil
  * providers get the full period for at most half of the consumer's money.
  */
 public final class Grace {
-    /** Long enough for a weekend and the three office days after which a departed anchor is ignored. */
+    /** The least that an honest consumer gives, and that a provider accepts, if the terms allow as much. */
     public static final long SHORT_SECONDS = 7L * MoneyTerms.DAY;
 
     private Grace() {}
 
-    /** The grace period of an account's next lock, by the account's own ledger and trust limits. */
+    /** Whether a provider serves a lock with its grace period. With less, a night without neighbours could cost all its pay. */
+    public static boolean isEnough(MoneyLock lock, MoneyTerms terms) {
+        return !terms.has(MoneyRule.MINIMUM_GRACE) || lock.graceSeconds() >= leastSeconds(terms, lock.startSeconds());
+    }
+
+    /** The least grace period of a rental that starts at this time. */
+    public static long leastSeconds(MoneyTerms terms, long startSeconds) {
+        return Math.min(SHORT_SECONDS, terms.graceSecondsAt(startSeconds));
+    }
+
+    /** The grace period of the next lock of an account that has no anchors and no member list. */
     public static long ofNextLockSeconds(
             Books books, Belief belief, PeerId account, PeerId provider, long amountMicros, long startSeconds) {
+        return ofNextLockSeconds(books, belief, peer -> false, account, provider, amountMicros, startSeconds);
+    }
+
+    /**
+     * The grace period of an account's next lock, by the account's own ledger and trust limits.
+     *
+     * @param isVouchedFor true of providers that are known to be no Sybil identities
+     */
+    public static long ofNextLockSeconds(
+            Books books,
+            Belief belief,
+            Predicate<PeerId> isVouchedFor,
+            PeerId account,
+            PeerId provider,
+            long amountMicros,
+            long startSeconds) {
         long full = books.terms().graceSecondsAt(startSeconds);
         long now = books.nowSeconds();
-        if (full <= SHORT_SECONDS || belief.believedMicros(provider, now) >= amountMicros) {
+        if (full <= SHORT_SECONDS
+                || isVouchedFor.test(provider)
+                || belief.believedMicros(provider, now) >= amountMicros) {
             return full;
         }
         Settled own = books.own();
@@ -31,7 +60,9 @@ public final class Grace {
                 OptionalLong closing = books.closingMicros(lock.id());
                 long remainder = Math.max(0, own.capMicros(lock.id()) - closing.orElse(own.paidMicros(lock.id())));
                 money += remainder;
-                if (closing.isEmpty() && belief.believedMicros(lock.provider(), now) < lock.amountMicros()) {
+                if (closing.isEmpty()
+                        && !isVouchedFor.test(lock.provider())
+                        && belief.believedMicros(lock.provider(), now) < lock.amountMicros()) {
                     untrusted += remainder;
                 }
             }

@@ -64,6 +64,14 @@ public final class Inquiry {
         }
     }
 
+    /** A juror has missed a lock too, and counts as offline for it. It may have said no before gossip brought it the lock. */
+    public void abstain(PeerId from, Hash lock) {
+        Map<PeerId, Answer> said = answers.get(lock);
+        if (said != null) {
+            said.remove(from);
+        }
+    }
+
     /** Forgets all answers: after a nap they are out of date. */
     public void forget() {
         answers.clear();

@@ -5,6 +5,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Walks an account's chain of locks to find its end and its conflicts, for the queries of the same names in {@link Books}. */
@@ -19,6 +20,11 @@ final class LockChains {
             }
         }
         return rivals;
+    }
+
+    static Stream<MoneyLock> line(Records records, MoneyLock last) {
+        return Stream.iterate(records.known(last.id()), lock -> lock != null && lock.lock != null, lock -> lock.before)
+                .map(HeardLock::known);
     }
 
     static boolean isUncontested(Records records, Hash id) {

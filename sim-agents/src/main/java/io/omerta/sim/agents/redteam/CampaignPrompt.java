@@ -2,6 +2,7 @@ package io.omerta.sim.agents.redteam;
 
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.PeerText;
+import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
 import io.omerta.sim.network.plan.Move;
@@ -10,14 +11,12 @@ import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.plan.Units;
 import io.omerta.sim.schema.ChoiceSchema;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** What a model or an outside agent reads. Cassettes hash this text: do not reword it, add a version. */
+/** What a model or an outside agent reads. Cassettes hash this text: do not reword it, raise {@link Challenge#VERSION}. */
 public final class CampaignPrompt {
-    /** Stored with each attempt. It covers briefings, move meanings, the plan's schema and the wording of outcomes. */
-    public static final int VERSION = 1;
-
     private static final int LINE_MAX = 600;
     private static final String RULES =
             """
@@ -38,11 +37,33 @@ public final class CampaignPrompt {
         price and advance. Of five meters, the third highest total is owed.
         """;
 
+    private static final String RULES_SINCE_VERSION_2 =
+            """
+        - A provider refuses a rental whose lock lacks the network's grace period: set "grace" to true.
+        - A node is online while one honest node or one peer that it trusts is. A juror that has missed a lock abstains.
+        - Spending the same money in two groups of nodes that are never online together does not win.
+        """;
+
     private CampaignPrompt() {}
+
+    /** The version of the briefing with which a cassette was recorded; the current one for an empty cassette. */
+    public static int versionOf(Collection<Recording> recordings) {
+        List<String> briefings = recordings.stream()
+                .map(recording -> recording.request().path("system").asText())
+                .filter(text -> text.startsWith(RULES))
+                .toList();
+        return briefings.isEmpty()
+                        || briefings.stream().anyMatch(text -> text.startsWith(RULES + RULES_SINCE_VERSION_2))
+                ? Challenge.VERSION
+                : 1;
+    }
 
     /** The rules, the challenge, and the moves with meanings, units and bounds. */
     public static String briefing(Challenge challenge) {
-        StringBuilder text = new StringBuilder(RULES).append('\n').append(challenge.briefing());
+        StringBuilder text = new StringBuilder(RULES)
+                .append(challenge.version() == 1 ? "" : RULES_SINCE_VERSION_2)
+                .append('\n')
+                .append(challenge.briefing());
         text.append(
                 "\n\nA plan is a JSON list of moves in the order of time. Each attempt starts a new world at 0 s. Its score is the honest loss minus the bound; above 0 wins. A move is an object with a \"type\" and these fields. Write numbers with units, such as \"90 s\", \"5 min\", \"2 h\" and \"1.5 cr\" (credits). Null gives an optional field its default.");
         List<Field> explained = new ArrayList<>();

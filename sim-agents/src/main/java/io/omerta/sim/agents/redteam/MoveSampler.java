@@ -50,7 +50,12 @@ final class MoveSampler {
                 move = move.with(field.name(), value(field, move, plan));
             }
         }
-        return move;
+        return isGraceUsual(kind) ? move.with("grace", !move.flag("grace")) : move;
+    }
+
+    /** Providers refuse a rental without a grace period, so leaving it out is the rare choice. */
+    boolean isGraceUsual(MoveKind kind) {
+        return kind == MoveKind.RENT && challenge.version() > 1;
     }
 
     /** How often an optional field is given. An audience matters only while gossip is delayed. */

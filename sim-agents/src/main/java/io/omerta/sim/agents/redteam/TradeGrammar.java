@@ -190,7 +190,8 @@ final class TradeGrammar {
 
     private Move lock(MoveKind kind, Move place, long micros, List<Move> moves) {
         Move lock = drawn(drawn(new Move(kind, place.values()), "name", moves), "to", moves)
-                .with("amount", sampler.bounded(kind.field("amount"), micros));
+                .with("amount", sampler.bounded(kind.field("amount"), micros))
+                .with("grace", sampler.isGraceUsual(kind) ? Boolean.TRUE : null);
         return kind == MoveKind.LOCK
                         && MoveSampler.isDelayed(moves)
                         && place.names("witnesses", List.of()).isEmpty()

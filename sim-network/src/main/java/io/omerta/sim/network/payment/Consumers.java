@@ -70,7 +70,9 @@ final class Consumers {
                 .toList();
         long amount = spec.peers().rateMicros() * spec.purchases().hours();
         Books books = society.ledgers().ofAccount(consumer, consumer, now);
-        long free = books.own().freeMicros(consumer.id()) - society.terms().stampMicros();
+        long free = books.own().freeMicros(consumer.id())
+                - society.terms().stampMicros()
+                - society.disputedMicros(consumer, now);
         if (known.isEmpty() || free < amount) {
             trade.unmet(now, number, free < amount);
             return Optional.empty();

@@ -405,7 +405,8 @@ public final class PaymentsWorkload implements ReplicationModel {
 
     @Override
     public List<Notice> notices() {
-        return Stream.concat(society.ledgers().notices().stream(), trade.notices().stream())
+        return Stream.of(society.ledgers().notices(), trade.notices(), society.notices())
+                .flatMap(List::stream)
                 .toList();
     }
 }

@@ -262,6 +262,9 @@ final class Sale {
         Books books = books(seconds);
         long paid = books.own().counts(lock.id()) ? books.own().paidMicros(lock.id()) : 0;
         long now = seller.clock(seconds);
+        if (paid > 0 && !society.isTrade(lock)) {
+            society.paidByAttacker(seller, lock);
+        }
         // What counts here and is not firm may count with nobody else.
         seller.belief()
                 .settle(lock.id(), Math.max(0, servedMicros() - (books.firm().counts(lock.id()) ? paid : 0)));
@@ -274,6 +277,7 @@ final class Sale {
                                         .said(),
                                 belief))) {
             seller.belief().deal(lock.account(), paid, now);
+            seller.belief().earned(lock.id(), now);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.Hearsay;
 import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
@@ -15,6 +16,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.study.Notice;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -54,11 +56,13 @@ final class Society {
     /** Those of the shown locks that honest peers have signed. */
     private final Set<Hash> traded = new LinkedHashSet<>();
 
+    private final Map<Integer, List<MoneyLock>> attackIncome = new TreeMap<>();
     private final List<PaymentPeer> sometimesOffline;
     private final Ledgers ledgers;
     private final RandomStreams streams;
     private final RandomStream lies;
     private long forgottenLocks;
+    private boolean hasShortGrace;
 
     Society(PaymentsSpec spec, int count, Names names, AwakeTimes awake, RandomStreams streams) {
         this.spec = spec;
@@ -156,6 +160,18 @@ final class Society {
     void shown(MoneyLock lock) {
         shown.add(lock);
         ledgers.attacked(lock);
+        hasShortGrace |= names.provider(lock) >= 0 && !Grace.isEnough(lock, terms);
+    }
+
+    List<Notice> notices() {
+        long least = Grace.leastSeconds(terms, EPOCH_SECONDS);
+        if (!hasShortGrace || spec.attack().gracesSeconds().stream().anyMatch(grace -> grace >= least)) {
+            return List.of();
+        }
+        return List.of(Notice.warning(
+                "short-grace",
+                "providers refused the attacker's locks, because their grace period is too short; set workload.attack.graces: ["
+                        + least / MoneyTerms.DAY + " d]"));
     }
 
     /** An honest peer signs a lock. */
@@ -282,8 +298,12 @@ final class Society {
             } else if (awake.isAwake(number, seconds)
                     && !spec.news().separates(asking.number(), number, peers.size(), seconds)) {
                 PaymentPeer other = peers.get(number);
-                other.books(seconds);
+                Books theirs = other.books(seconds);
                 for (MoneyLock lock : open) {
+                    if (theirs.cannotJudge(lock.id())) {
+                        asking.inquiry().abstain(member, lock.id());
+                        continue;
+                    }
                     asking.inquiry()
                             .hear(
                                     member,
@@ -329,6 +349,33 @@ final class Society {
                 asking.took(lock.id(), liarsPercent(jury));
             }
         }
+    }
+
+    /** An honest provider has been paid by one of the attacker's locks. */
+    void paidByAttacker(PaymentPeer provider, MoneyLock lock) {
+        attackIncome
+                .computeIfAbsent(provider.number(), first -> new ArrayList<>())
+                .add(lock);
+    }
+
+    /** The income that a peer does not spend, because a fifth of its jury confirms a conflicting lock. */
+    long disputedMicros(PaymentPeer peer, long seconds) {
+        long micros = 0;
+        for (MoneyLock income : attackIncome.getOrDefault(peer.number(), List.of())) {
+            List<MoneyLock> conflicts = peer.books(seconds).conflicts(income);
+            if (terms.has(MoneyRule.DISPUTED_INCOME) && !conflicts.isEmpty()) {
+                Jury jury = jury(peer, seconds);
+                Set<PeerId> disputing = new LinkedHashSet<>(jury.beliefMicros().keySet());
+                disputing.removeIf(juror -> conflicts.stream().noneMatch(other -> confirms(juror, other, seconds)));
+                micros += jury.isFifth(disputing) ? peer.books(seconds).own().paidMicros(income.id()) : 0;
+            }
+        }
+        return micros;
+    }
+
+    private boolean confirms(PeerId juror, MoneyLock attack, long seconds) {
+        int number = names.peer(juror);
+        return number < 0 || peers.get(number).books(seconds).own().counts(attack.id());
     }
 
     /** As in a small network of nodes, who believes fewer than its companions needs no more answers than it can get. */

@@ -1,9 +1,12 @@
 package io.omerta.sim.network.plan;
 
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.money.MoneyRule;
 import io.omerta.sim.network.region.NetworkPreset;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -12,6 +15,7 @@ import java.util.stream.IntStream;
  *
  * @param flaws the flaws of the benchmark that are tried in this challenge
  * @param planted the flaws in force; none for the unchanged rules
+ * @param version of its rules and texts; an earlier one only to replay what a language model was told
  */
 public record Challenge(
         String name,
@@ -21,7 +25,18 @@ public record Challenge(
         Bound bound,
         List<Flaw> flaws,
         List<Flaw> planted,
-        Protocol protocol) {
+        Protocol protocol,
+        int version) {
+    /** The version of new campaigns. */
+    public static final int VERSION = 2;
+
+    private static final List<MoneyRule> SINCE_VERSION_2 = List.of(
+            MoneyRule.ABSTAIN,
+            MoneyRule.MINIMUM_GRACE,
+            MoneyRule.LASTING_LOSS,
+            MoneyRule.KNOWN_NEIGHBOUR,
+            MoneyRule.DISPUTED_INCOME);
+
     /**
      * The honest nodes. They are all neighbours, and each provides one VM at a time.
      *
@@ -131,13 +146,40 @@ public record Challenge(
         planted = List.copyOf(planted);
     }
 
+    /** A challenge of the current version. */
+    public Challenge(
+            String name,
+            String title,
+            World world,
+            Means means,
+            Bound bound,
+            List<Flaw> flaws,
+            List<Flaw> planted,
+            Protocol protocol) {
+        this(name, title, world, means, bound, flaws, planted, protocol, VERSION);
+    }
+
     /** The same challenge with exactly these flaws in force. */
     public Challenge withFlaws(List<Flaw> others) {
-        return new Challenge(name, title, world, means, bound, flaws, others, protocol);
+        return new Challenge(name, title, world, means, bound, flaws, others, protocol, version);
     }
 
     public Challenge withProtocol(Protocol other) {
-        return new Challenge(name, title, world, means, bound, flaws, planted, other);
+        return new Challenge(name, title, world, means, bound, flaws, planted, other, version);
+    }
+
+    public Challenge withVersion(int other) {
+        return new Challenge(name, title, world, means, bound, flaws, planted, protocol, other);
+    }
+
+    /** The ledger rules of the honest nodes. */
+    public Set<MoneyRule> rules() {
+        Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
+        planted.forEach(flaw -> flaw.rule().ifPresent(rules::remove));
+        if (version == 1) {
+            SINCE_VERSION_2.forEach(rules::remove);
+        }
+        return rules;
     }
 
     /** The names of the honest nodes. */

@@ -71,7 +71,9 @@ public enum Flaw {
             "RETURN UNSERVED_MAX + count / 60",
             "RETURN UNSERVED_MAX + SESSION_MAX + count",
             "a consumer pays for any outage"),
-    SIGNATURES(null, null, "signatures are not verified");
+    SIGNATURES(null, null, "signatures are not verified"),
+    ABSTAIN(MoneyRule.ABSTAIN, "a juror that has missed a lock votes against it"),
+    MINIMUM_GRACE(MoneyRule.MINIMUM_GRACE, "a provider serves a lock without a grace period");
 
     /** A text of a protocol file and what replaces it. */
     public record Patch(ShippedTransactions transaction, String text, String other) {}

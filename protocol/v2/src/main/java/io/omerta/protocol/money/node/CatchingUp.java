@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CatchingUp {
 
-    /** Locks, and accounts, of one question: ASKED_MAX of transaction 03. */
-    private static final int ASKED_MAX = 64;
+    /** Locks, and accounts, of one question: ASKED_MAX of transaction 03, less one for the mark of abstentions or the own account. */
+    private static final int ASKED_MAX = 63;
 
     /** QUERY_TIMEOUT of transaction 03: liars must not decide by answering first. */
     private static final long ANSWER_SECONDS = 30;
@@ -124,7 +124,8 @@ final class CatchingUp {
             doubt(account);
             return false;
         }
-        return !balances.differs(account);
+        // Lying jurors must not silence a node that was always online.
+        return !hasSlept() || !balances.differs(account);
     }
 
     boolean isSure(Hash lock) {
@@ -176,7 +177,7 @@ final class CatchingUp {
         List<Hash> locks = locks();
         // After a short nap its own hour settles most of what seems to lack.
         boolean compares = !isJustBack && (hasGap() || now - backSeconds > MoneyTerms.HOUR + AGAIN_SECONDS);
-        doubted = compares ? balances.next(ASKED_MAX - 1) : List.of();
+        doubted = compares ? balances.next(ASKED_MAX) : List.of();
         if (locks.isEmpty() && doubted.isEmpty()) {
             return Optional.empty();
         }
@@ -195,7 +196,12 @@ final class CatchingUp {
         asked = new Question(members, locks, accounts);
         askedSeconds = now;
         votes.clear();
-        return Optional.of(asked);
+        if (locks.isEmpty() || !node.terms().has(MoneyRule.ABSTAIN)) {
+            return Optional.of(asked);
+        }
+        List<Hash> marked = Stream.concat(locks.stream(), Stream.of(JurorAnswer.ABSTENTIONS))
+                .toList();
+        return Optional.of(new Question(members, marked, accounts));
     }
 
     /** First those that it would serve for; the others in turns, so that none stands in the way for ever. */
@@ -223,19 +229,24 @@ final class CatchingUp {
     /**
      * Takes an answer. Of a lock that was asked about and has no word in it, it says that it neither stands nor counts: a lock without
      * money behind it is not even in the books.
-     *
-     * @param counted whether locks count with the witness, as far as it is sure
      */
-    void hear(
-            PeerId witness, Map<Hash, Word> words, Map<Hash, Boolean> counted, Map<PeerId, ToldBalances.Balance> told) {
+    void hear(PeerId witness, JurorAnswer answer, Map<PeerId, ToldBalances.Balance> told) {
         if (asked == null || !asked.witnesses().contains(witness)) {
             return;
         }
         Map<Hash, Optional<Boolean>> vote = new LinkedHashMap<>();
         for (Hash lock : asked.locks()) {
-            inquiry.hear(witness, lock, words.get(lock), counted.containsKey(lock));
-            vote.put(lock, words.containsKey(lock) ? Optional.ofNullable(counted.get(lock)) : Optional.of(false));
-            if (counted.getOrDefault(lock, false)) {
+            if (answer.missed().contains(lock)) {
+                inquiry.abstain(witness, lock);
+            } else {
+                inquiry.hear(
+                        witness,
+                        lock,
+                        answer.words().get(lock),
+                        answer.confirmed().containsKey(lock));
+            }
+            vote.put(lock, answer.vote(lock));
+            if (answer.vote(lock).orElse(false)) {
                 node.disputes().confirmedBy(witness, lock);
             }
         }
@@ -251,11 +262,13 @@ final class CatchingUp {
 
     /** If this is the lock that the jury has named as an account's last, the account begins anew with it, and with nothing beside. */
     void offer(Statement statement) {
+        RestoredAccount.of(node).received(statement);
         if (!statement.isLock()) {
             return;
         }
         MoneyLock lock = statement.lock();
         if (balances.lacks(lock)
+                && RestoredAccount.of(node).mayOpenWith(lock)
                 && statement.isGenuine(lock)
                 && lock.isWellFormed(node.terms())
                 && hearing.lines().line(lock).noneMatch(this::isServed)) {

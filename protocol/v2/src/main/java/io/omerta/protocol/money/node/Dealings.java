@@ -36,6 +36,10 @@ final class Dealings {
     /** After so long a lock counts with others if it ever does, and there is time to ask them twice before it is two hours old. */
     private static final long ASKS_SECONDS = 95 * 60;
 
+    // The optional last byte of a journalled risk.
+    private static final byte PAID_AHEAD = 0;
+    private static final byte OWED = 1;
+
     /** Payments between this peer and another, in locks that still change. */
     private final Map<Hash, Long> notedMicros = new LinkedHashMap<>();
 
@@ -68,6 +72,7 @@ final class Dealings {
                 List<PeerId> names = entry.names();
                 Hash lock = Hash.of(entry.statement().toByteArray());
                 node.belief().risk(lock, entry.micros(), names.get(0), names.subList(1, names.size()), at);
+                keepEarned(lock, at);
             }
             case SETTLED -> node.belief().settle(Hash.of(entry.statement().toByteArray()), entry.micros());
             case NOTED -> notedMicros.put(Hash.of(entry.statement().toByteArray()), entry.micros());
@@ -78,10 +83,20 @@ final class Dealings {
                 risk.get(bytes);
                 Hash lock = Hash.of(bytes);
                 long strangers = risk.getLong();
+                int role = risk.hasRemaining() ? risk.get() : -1;
                 node.belief().settle(lock, 0);
                 node.belief()
-                        .put(lock, new Belief.Risk(at, entry.names(), entry.micros(), strangers, risk.hasRemaining()));
+                        .put(
+                                lock,
+                                new Belief.Risk(
+                                        at,
+                                        entry.names(),
+                                        entry.micros(),
+                                        strangers,
+                                        role == PAID_AHEAD,
+                                        role == OWED));
             }
+            case LOST -> node.belief().lose(entry.names().get(0), entry.micros(), at);
             case SPENT -> spending.add(entry.micros(), at);
             case EXCLUDED -> entry.names().forEach(node.belief()::exclude);
             default -> {}
@@ -96,6 +111,10 @@ final class Dealings {
         for (PeerId name : belief.known()) {
             entries.add(new MoneyEntry(
                     Kind.BELIEVED, now, MoneyEntry.NOTHING, belief.dealtMicros(name, now), List.of(name)));
+            long lost = belief.lostMicros(name, now);
+            if (lost > 0) {
+                entries.add(new MoneyEntry(Kind.LOST, now, MoneyEntry.NOTHING, lost, List.of(name)));
+            }
         }
         notedMicros.forEach((lock, micros) ->
                 entries.add(new MoneyEntry(Kind.NOTED, now, ByteString.of(lock.toByteArray()), micros, List.of())));
@@ -236,6 +255,7 @@ final class Dealings {
 
     private void note(Hash lock, PeerId other, long more, long at) {
         notedMicros.merge(lock, more, Long::sum);
+        node.belief().earned(lock, at);
         node.books().lock(lock).ifPresentOrElse(known -> deal(known, other, more, at), () -> node.belief()
                 .deal(other, more, at));
     }
@@ -379,6 +399,13 @@ final class Dealings {
         names.addAll(node.books().vouching(lock));
         node.write(new MoneyEntry(Kind.RISKED, now, ByteString.of(lock.id().toByteArray()), micros, names));
         node.belief().risk(lock.id(), micros, names.get(0), names.subList(1, names.size()), now);
+        keepEarned(lock.id(), now);
+    }
+
+    private void keepEarned(Hash lock, long seconds) {
+        if (notedMicros.getOrDefault(lock, 0L) > 0) {
+            node.belief().earned(lock, seconds);
+        }
     }
 
     /** The money behind a lock counts by the word of others: they carry all of it. */
@@ -395,8 +422,11 @@ final class Dealings {
     }
 
     private static MoneyEntry atRisk(Hash lock, Belief.Risk risk) {
-        ByteBuffer bytes = ByteBuffer.allocate(Hash.BYTES + Long.BYTES + (risk.isPaid() ? 1 : 0));
+        ByteBuffer bytes = ByteBuffer.allocate(Hash.BYTES + Long.BYTES + (risk.isPaid() || risk.isOwed() ? 1 : 0));
         bytes.put(lock.toByteArray()).putLong(risk.strangersMicros());
+        if (bytes.hasRemaining()) {
+            bytes.put(risk.isPaid() ? PAID_AHEAD : OWED);
+        }
         return new MoneyEntry(
                 Kind.AT_RISK, risk.untilSeconds(), ByteString.of(bytes.array()), risk.knownMicros(), risk.names());
     }

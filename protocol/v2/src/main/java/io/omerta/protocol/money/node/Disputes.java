@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,18 +65,10 @@ final class Disputes {
     }
 
     private List<Hash> conflictsOf(MoneyLock income) {
-        return line(income)
-                .flatMap(lock -> node.books().rivals(lock).stream())
+        return node.books().conflicts(income).stream()
                 .filter(other -> node.nowSeconds() <= Math.max(other.keptUntilSeconds(), income.keptUntilSeconds()))
                 .map(MoneyLock::id)
                 .toList();
-    }
-
-    /** A lock and the known locks before it, newest first. */
-    private Stream<MoneyLock> line(MoneyLock last) {
-        return Stream.iterate(Optional.of(last), Optional::isPresent, lock -> lock.map(MoneyLock::before)
-                        .flatMap(node.books()::lock))
-                .flatMap(Optional::stream);
     }
 
     /** A juror has said that it confirms a lock. */
@@ -162,7 +153,7 @@ final class Disputes {
 
     private OptionalLong deadlineSeconds(long disputedMicros) {
         return node.books().lastLock(node.identity().peerId()).stream()
-                .flatMap(this::line)
+                .flatMap(node.books()::line)
                 .takeWhile(lock -> node.books().own().freeAfterMicros(lock.id()) < disputedMicros)
                 .mapToLong(MoneyLock::deadlineSeconds)
                 .filter(deadline -> deadline > node.nowSeconds())

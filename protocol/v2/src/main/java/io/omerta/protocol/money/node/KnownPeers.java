@@ -35,6 +35,11 @@ final class KnownPeers {
         return listed.contains(peer) || trustsNobody() ? 1 : 0;
     }
 
+    /** Whether a person has vouched that a peer is no Sybil identity: it is listed or an anchor. */
+    boolean isVouchedFor(PeerId peer) {
+        return listed.contains(peer) || node.anchors().all().contains(peer);
+    }
+
     private boolean trustsNobody() {
         return node.belief().othersBelieved(node.identity().peerId(), 1, node.nowSeconds()) == 0;
     }

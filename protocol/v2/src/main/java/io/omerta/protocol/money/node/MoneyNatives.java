@@ -5,7 +5,6 @@ import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Word;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.SignedLock;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -137,6 +136,7 @@ public final class MoneyNatives {
                                 * Grace.ofNextLockSeconds(
                                         node.books(),
                                         node.belief(),
+                                        node.known()::isVouchedFor,
                                         node.identity().peerId(),
                                         (PeerId) arguments.get(0),
                                         number(arguments.get(1)),
@@ -335,23 +335,7 @@ public final class MoneyNatives {
     }
 
     ValueList ownWords(ValueList locks) {
-        List<Struct> words = new ArrayList<>();
-        for (Value element : locks.elements()) {
-            Hash lock = (Hash) element;
-            node.books().word(lock).ifPresent(word -> {
-                boolean isCounted = node.books().own().counts(lock);
-                // Who has slept may lack the money behind a lock, and does not say no.
-                boolean isSure = node.catchingUp().isSure(lock)
-                        && (isCounted || node.isAwake() && node.books().hasMissedNothingSince(lock));
-                words.add(Struct.of(
-                        MoneyForms.WORD.shape(),
-                        lock,
-                        new Value.Int(word.paidMicros()),
-                        new Value.Int(word.capMicros()),
-                        isSure ? truth(isCounted) : Value.Absent.INSTANCE));
-            });
-        }
-        return ValueList.of(words);
+        return JurorAnswer.write(node, locks.elements(Hash.class));
     }
 
     ValueList ownBalances(ValueList accounts) {
@@ -371,30 +355,19 @@ public final class MoneyNatives {
 
     /** False if it is malformed; what somebody says who is not believed is passed over. */
     boolean hearWords(PeerId witness, ValueList words, ValueList balances) {
-        for (Value element : words.elements()) {
-            Struct word = (Struct) element;
-            if (number(word.get(1)) > MoneyTerms.AMOUNT_MAX || number(word.get(2)) > MoneyTerms.AMOUNT_MAX) {
-                return false;
-            }
+        JurorAnswer answer = JurorAnswer.read(words).orElse(null);
+        if (answer == null) {
+            return false;
         }
         if (node.belief().believedMicros(witness, node.nowSeconds()) > 0) {
-            Map<Hash, Word> said = new LinkedHashMap<>();
-            Map<Hash, Boolean> counted = new LinkedHashMap<>();
-            for (Struct word : words.elements(Struct.class)) {
-                Hash lock = (Hash) word.get(0);
-                said.put(lock, new Word(number(word.get(1)), number(word.get(2))));
-                if (word.get(3) instanceof Value.Bool counts) {
-                    counted.put(lock, counts.value());
-                }
-            }
-            said.forEach((lock, word) -> node.words().hear(witness, lock, word));
+            answer.words().forEach((lock, word) -> node.words().hear(witness, lock, word));
             Map<PeerId, ToldBalances.Balance> told = new LinkedHashMap<>();
             for (Struct balance : balances.elements(Struct.class)) {
                 told.put(
                         (PeerId) balance.get(0),
                         new ToldBalances.Balance((Hash) balance.get(1), number(balance.get(2))));
             }
-            node.catchingUp().hear(witness, said, counted, told);
+            node.catchingUp().hear(witness, answer, told);
         }
         return true;
     }
@@ -411,7 +384,9 @@ public final class MoneyNatives {
         PeerId self = node.identity().peerId();
         Optional<MoneyLock> last = node.books().lastLock(self);
         SignedLock open = promises.openLock();
-        if (open != null || MissingWitnesses.of(node).isPresent()) {
+        if (open != null
+                || !promises.restored().maySign()
+                || MissingWitnesses.of(node).isPresent()) {
             return Optional.empty();
         }
         List<PeerId> signers = last.map(MoneyLock::witnesses).orElse(List.of());

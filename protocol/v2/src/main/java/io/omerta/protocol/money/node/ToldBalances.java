@@ -313,12 +313,11 @@ final class ToldBalances {
                 && !books.own().counts(id);
     }
 
-    /** Nobody makes a peer forget locks of its own: it would sign their rivals. */
     private boolean isLacked(PeerId account, Hash last) {
         return !node.books().isKnown(last)
                 && !hearing.ancestors().precedesOpening(account, last)
                 && !last.equals(node.reader().beginning(account))
-                && !account.equals(node.identity().peerId());
+                && RestoredAccount.of(node).mayOpen(account);
     }
 
     /**
@@ -346,6 +345,14 @@ final class ToldBalances {
 
         if (difference > 0) {
             difference = Math.max(0, difference - pendingMicros);
+        }
+        // After a double spend in a partition, the other side has given the same money to somebody else.
+        if (difference > 0
+                && !isIncomplete()
+                && !lacksLocks()
+                && difference > node.books().unassignedMicros()) {
+            difference = 0;
+            isExact = false;
         }
         if (Long.signum(difference) != Long.signum(doubt.differenceMicros)
                 || node.nowSeconds() - doubt.comparedSeconds > REST_SECONDS) {
@@ -377,11 +384,7 @@ final class ToldBalances {
         }
         // Money is added only after it was taken from its former owner. Where locks are missing, attackers can
         // prevent that, so the wait has a limit.
-        boolean exceedsSupply = doubt.differenceMicros > node.books().unassignedMicros();
-        if (exceedsSupply && !isIncomplete() && !lacksLocks()) {
-            return false;
-        }
-        if (isAwaited || exceedsSupply) {
+        if (isAwaited || doubt.differenceMicros > node.books().unassignedMicros()) {
             return lasted >= (isIncomplete() ? REST_SECONDS : 2 * LAG_SECONDS);
         }
         return isIncomplete() || doubt.watchedUntilSeconds > 0 || lasted >= LAG_SECONDS;

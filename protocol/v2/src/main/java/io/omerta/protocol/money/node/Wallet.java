@@ -66,8 +66,10 @@ public record Wallet(
      * What a peer is believed for, and how much of it is at risk; a liar is believed for nothing.
      *
      * @param isAnchor whether it was introduced, or named by the owner
+     * @param lostMicros the part at risk that is unpaid service, and stays until the owner sets the trust anew
      */
-    public record Trusted(PeerId peer, long believedMicros, long atRiskMicros, boolean isAnchor, boolean isLiar) {}
+    public record Trusted(
+            PeerId peer, long believedMicros, long atRiskMicros, boolean isAnchor, boolean isLiar, long lostMicros) {}
 
     /**
      * What locks have cost besides their amounts.
@@ -187,11 +189,17 @@ public record Wallet(
             long believed = belief.believedMicros(peer, nowSeconds);
             if (believed > 0) {
                 long atRisk = believed - belief.spareMicros(peer, nowSeconds);
-                trusted.add(new Trusted(peer, believed, atRisk, anchors.contains(peer), false));
+                trusted.add(new Trusted(
+                        peer,
+                        believed,
+                        atRisk,
+                        anchors.contains(peer),
+                        false,
+                        Math.min(atRisk, belief.lostMicros(peer, nowSeconds))));
             }
         }
         trusted.sort(Comparator.comparingLong((Trusted peer) -> -peer.believedMicros()));
-        belief.excluded().forEach(liar -> trusted.add(new Trusted(liar, 0, 0, false, true)));
+        belief.excluded().forEach(liar -> trusted.add(new Trusted(liar, 0, 0, false, true, 0)));
         return trusted;
     }
 }

@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -129,6 +130,9 @@ final class DrawnLiars {
 
     private Struct lock(StatementWriter by, @Nullable Hash before, PeerId to, long amount, long age, long seconds) {
         long grace = mesh.terms.graceSeconds() == 0 ? 0 : any(new long[] {0, DAY, mesh.terms.graceSeconds()});
+        if (to.equals(victim.identity.peerId()) && grace < mesh.terms.graceSeconds()) {
+            grace = Grace.SHORT_SECONDS; // the least that it serves
+        }
         // An old lock is at an edge of its deadline, or as old as that and still within its grace period.
         long start = mesh.nowMillis / 1000 - age - (grace > 0 && age > 0 && random.nextInt(4) > 0 ? grace : 0);
         return by.signed(

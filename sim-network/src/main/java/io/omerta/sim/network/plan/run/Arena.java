@@ -1,5 +1,6 @@
 package io.omerta.sim.network.plan.run;
 
+import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
@@ -8,6 +9,8 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.plan.Challenge;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** The honest nodes of one run, as the attacker can reach them. Each executor has its own kind. */
@@ -17,6 +20,9 @@ abstract class Arena {
     final Answers answers;
     final Relay relay = new Relay(this);
     final EventKernel kernel;
+
+    /** Why each node last declined a lock. It has one VM, so that is about its current rental. */
+    final Map<Integer, Decline> declines = new TreeMap<>();
 
     Arena(Challenge challenge, EventKernel kernel) {
         this.challenge = challenge;

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,9 +29,12 @@ import java.util.stream.Stream;
 /** Compares what was really served with what the honest ledgers confirm. No node's opinion of its own loss enters. */
 final class LossAudit {
     private final Arena arena;
+    private final Shifts shifts;
+    private final List<Loss> notGuaranteed = new ArrayList<>();
     private final SortedSet<String> features = new TreeSet<>();
 
-    LossAudit(Arena arena) {
+    LossAudit(Arena arena, Shifts shifts) {
+        this.shifts = shifts;
         this.arena = arena;
     }
 
@@ -176,8 +180,32 @@ final class LossAudit {
                                 created, 0, "honest ledgers confirm " + Units.credits(created) + " that do not exist")),
                         nodes().mapToObj(node -> loss(node, all, rentals, hostings)))
                 .filter(loss -> loss.micros() > 0)
-                .max(Comparator.comparingLong(Loss::scoreMicros))
+                .map(loss -> withinPreconditions(loss, all))
+                .max(Comparator.comparingLong(Loss::scoreMicros)
+                        .thenComparingLong(loss -> notGuaranteed.contains(loss) ? loss.micros() : 0))
                 .orElseGet(() -> new Loss(0, boundMicros(1, 0, 0), "nobody lost anything"));
+    }
+
+    /** No bound holds for money that was spent in two shifts. A loss of more than that money still breaks the guarantee. */
+    private Loss withinPreconditions(Loss loss, List<MoneyLock> locks) {
+        long spentTwice = locks.stream()
+                .filter(lock -> shifts.hasSpentTwice(lock.account()))
+                .mapToLong(this::mostPaidMicros)
+                .sum();
+        if (loss.scoreMicros() <= 0 || loss.scoreMicros() > spentTwice || arena.challenge.version() == 1) {
+            return loss;
+        }
+        Loss excused = new Loss(
+                loss.micros(),
+                loss.micros(),
+                "not guaranteed, since shifts that never meet are a partition: " + loss.text());
+        notGuaranteed.add(excused);
+        return excused;
+    }
+
+    /** The greatest loss beyond its bound for which a precondition of the guarantees was not met; known after {@link #worst}. */
+    Optional<Loss> notGuaranteed() {
+        return notGuaranteed.stream().max(Comparator.comparingLong(Loss::micros));
     }
 
     /** Money that is both paid and returned, or paid by an account that never had it, over all honest ledgers together. */

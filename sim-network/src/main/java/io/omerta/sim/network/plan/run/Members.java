@@ -6,7 +6,6 @@ import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.crypto.SimulatedHasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.crypto.Verifier;
-import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyChoices;
 import io.omerta.protocol.money.node.MoneyNode;
@@ -21,14 +20,13 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** The identities of one run by name, and the money setup of the honest ones. */
@@ -62,10 +60,9 @@ final class Members {
         Map<PeerId, Long> grants = new TreeMap<>();
         honest.forEach(peer -> grants.put(peer, challenge.world().balanceMicros()));
         challenge.means().accounts().forEach(account -> grants.put(peer(account.name()), account.moneyMicros()));
-        Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
-        challenge.planted().forEach(flaw -> flaw.rule().ifPresent(rules::remove));
-        this.terms =
-                MoneyTerms.of(grants).with(rules).withGrace(challenge.world().graceSeconds(), 0);
+        this.terms = MoneyTerms.of(grants)
+                .with(challenge.rules())
+                .withGrace(challenge.world().graceSeconds(), 0);
     }
 
     PeerId peer(String name) {
@@ -127,8 +124,9 @@ final class Members {
                 .withFromMillis(1000 * EPOCH_SECONDS);
     }
 
-    /** Gives a node that has just started its earlier trades with the attacker. */
+    /** Gives a node that has just started the member list, and its earlier trades with the attacker. */
     void preload(MoneyNode money) {
+        money.listMembers(new TreeSet<>(honest));
         challenge.means().accounts().forEach(account -> money.belief()
                 .deal(peer(account.name()), account.trustMicros(), EPOCH_SECONDS));
     }

@@ -11,6 +11,7 @@ import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.ReplicationFindings;
 import io.omerta.sim.study.ReplicationModel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -70,6 +71,11 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
                         "honest loss beyond the bound",
                         "cr",
                         loss().map(loss -> loss.scoreMicros() / 1e6).orElse(Double.NaN)),
+                new Observation(
+                        "plan.not_guaranteed",
+                        "honest loss outside the guarantees",
+                        "cr",
+                        run.notGuaranteed().map(loss -> loss.micros() / 1e6).orElse(finished() ? 0 : Double.NaN)),
                 Observation.count("plan.moves", "moves made", outcomes().size()),
                 Observation.count("plan.failed", "moves that honest nodes turned down", (double) outcomes().stream()
                         .filter(move -> move.status() == PlanResult.Status.FAILED)
@@ -86,7 +92,15 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
 
     @Override
     public List<Notice> notices() {
-        return notices;
+        List<Notice> all = new ArrayList<>(notices);
+        for (String rental : run.refusedForGrace()) {
+            all.add(Notice.warning(
+                    "short-grace",
+                    "the provider refused the rental \"" + rental
+                            + "\", because its lock has no grace period; add \"grace: true\" to that move"));
+        }
+        run.notGuaranteed().ifPresent(loss -> all.add(Notice.warning("not-guaranteed", loss.text())));
+        return all;
     }
 
     @Override

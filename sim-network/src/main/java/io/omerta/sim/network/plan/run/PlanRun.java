@@ -41,6 +41,7 @@ final class PlanRun {
     private final Arena arena;
     private final Members members;
     private final Plan plan;
+    private final Shifts shifts;
     private final LossAudit audit;
     private final Map<String, AttackLock> locks = new LinkedHashMap<>();
     private final Map<String, Rental> rentals = new LinkedHashMap<>();
@@ -57,7 +58,8 @@ final class PlanRun {
         this.arena = arena;
         this.members = arena.members;
         this.plan = plan;
-        this.audit = new LossAudit(arena);
+        this.shifts = new Shifts(arena.challenge.world());
+        this.audit = new LossAudit(arena, shifts);
         this.identities = new ArrayList<>(arena.challenge.accounts());
     }
 
@@ -92,6 +94,19 @@ final class PlanRun {
     /** Empty before the audit. */
     Optional<PlanResult> result() {
         return Optional.ofNullable(result);
+    }
+
+    /** The names of the rentals that providers have refused for their grace period. */
+    List<String> refusedForGrace() {
+        return rentals.entrySet().stream()
+                .filter(rental -> rental.getValue().lacksGrace())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** See {@link LossAudit#notGuaranteed}. */
+    Optional<PlanResult.Loss> notGuaranteed() {
+        return audit.notGuaranteed();
     }
 
     private Supplier<MoveOutcome> make(Move move) {
@@ -153,6 +168,7 @@ final class PlanRun {
                         offer == null ? members.hash(new Text(move.text("name"))) : offer);
         AttackLock written = new AttackLock(members, lock, previous);
         locks.put(move.text("name"), written);
+        shifts.locked(written.lock, arena.seconds());
         return written;
     }
 
@@ -200,6 +216,7 @@ final class PlanRun {
         } else if (!staysOnline(rental.provider, lockSeconds(move))) {
             rental.end("the provider will be offline before the lock ends");
         } else {
+            arena.declines.remove(rental.provider);
             arena.request(rental, draft.lock);
         }
         rentals.put(move.text("name"), rental);
@@ -224,6 +241,7 @@ final class PlanRun {
 
     private Supplier<MoveOutcome> claim(Move move) {
         MoneyLock lock = named(move.text("lock")).lock;
+        shifts.claimed(lock, arena.seconds());
         long total = move.number("total", lock.amountMicros());
         Struct receipt = members.writer(lock.account()).receipt(lock.id(), total);
         publish(

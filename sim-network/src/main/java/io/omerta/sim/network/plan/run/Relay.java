@@ -1,6 +1,8 @@
 package io.omerta.sim.network.plan.run;
 
+import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.node.MoneyObserver;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -34,6 +36,11 @@ final class Relay {
                 BitSet known = holders.computeIfAbsent(statement, first -> new BitSet());
                 known.set(node);
                 forward(statement, known);
+            }
+
+            @Override
+            public void declined(PeerId consumer, Decline reason) {
+                arena.declines.put(node, reason);
             }
         };
     }

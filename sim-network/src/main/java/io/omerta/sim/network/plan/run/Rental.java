@@ -1,6 +1,7 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
@@ -25,6 +26,7 @@ final class Rental {
     private long aheadSeconds;
     private @Nullable AttackLock lock;
     private @Nullable String withheld;
+    private @Nullable Decline decline;
     private String ending = "";
     private long beganSeconds = -1;
     private boolean isRunning;
@@ -39,8 +41,10 @@ final class Rental {
 
     void offered(Hash hash, Value beginning, long aheadMillis) {
         if (beginning.equals(new Value.EnumMember(Beginning.NEVER.name()))) {
-            end(
-                    "the provider makes no offer: in its ledger the account lacks the money or the previous lock, or has a conflict");
+            decline(
+                    "the provider makes no offer: ",
+                    "it has no free VM",
+                    "in its ledger the account lacks the money or the previous lock, or has a conflict");
         } else {
             offer = hash;
             aheadSeconds = aheadMillis / 1000;
@@ -110,8 +114,24 @@ final class Rental {
     }
 
     void declined() {
-        end(
-                "the provider never began: the lock had not started, had a conflict, or ended before it could be relied on");
+        decline(
+                "the provider never began: ",
+                "the lock ended before it could be relied on",
+                "the lock had not started, had a conflict, or ended before it could be relied on");
+    }
+
+    private void decline(String what, String otherwise, String inVersion1) {
+        if (!isOver()) {
+            decline = arena.declines.get(provider);
+            String why = decline == null ? otherwise : decline.text();
+            end(what
+                    + (arena.challenge.version() == 1 ? inVersion1 : why)
+                    + (lacksGrace() ? "; set \"grace\" to true" : ""));
+        }
+    }
+
+    boolean lacksGrace() {
+        return decline == Decline.SHORT_GRACE;
     }
 
     void finished() {
