@@ -7,6 +7,6 @@ import org.apiguardian.api.API;
 public enum Contention {
     /** They do not: each message has the whole link to itself. */
     NONE,
-    /** First in, first out: on the sender's uplink, then on the receiver's downlink. */
+    /** First in, first out: on the sender's uplink, on each edge of a topology, then on the receiver's downlink. */
     QUEUES
 }

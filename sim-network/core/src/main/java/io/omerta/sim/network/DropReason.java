@@ -5,11 +5,11 @@ import org.apiguardian.api.API;
 /** Why a message did not arrive. */
 @API(status = API.Status.STABLE)
 public enum DropReason {
-    /** Its sender had crashed. */
+    /** Its sender crashed before it had left. */
     SENDER_DOWN("sender down"),
     /** Its receiver was down when it arrived. */
     RECEIVER_DOWN("receiver down"),
-    /** A partition stood between the two when it was sent. */
+    /** A partition stood between the two when it left its sender. */
     PARTITION("partition"),
     /** A partition that loses messages on their way began while it was on its way. */
     CUT_IN_FLIGHT("cut in flight"),
@@ -19,7 +19,7 @@ public enum DropReason {
     LOSS("packet loss"),
     /** Arrived damaged and was discarded. */
     CORRUPTED("corrupted"),
-    /** A link's queue, or the queue of a paused or clogged node, was full. */
+    /** A link's queue, or the queue of a paused, clogged or busy node, was full. */
     QUEUE_FULL("queue full");
 
     private final String label;

@@ -4,6 +4,8 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.fault.Conditions;
 import io.omerta.sim.network.fault.NodeControl;
 import java.util.BitSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Lets faults act on the nodes, links and messages of a network. */
 final class FaultControl implements NodeControl {
@@ -11,25 +13,34 @@ final class FaultControl implements NodeControl {
     private final Conditions conditions;
     private final NodeStates states;
     private final Links links;
-    private final InFlightDropper dropper;
+    private final Carrier carrier;
+    private final Supplier<@Nullable PacketWire> packets;
 
-    /** Drops messages on their way. */
-    @FunctionalInterface
-    interface InFlightDropper {
-        void drop(PathTest test, DropReason reason);
-    }
-
-    FaultControl(EventKernel kernel, Conditions conditions, NodeStates states, Links links, InFlightDropper dropper) {
+    FaultControl(
+            EventKernel kernel,
+            Conditions conditions,
+            NodeStates states,
+            Links links,
+            Carrier carrier,
+            Supplier<@Nullable PacketWire> packets) {
         this.kernel = kernel;
         this.conditions = conditions;
         this.states = states;
         this.links = links;
-        this.dropper = dropper;
+        this.carrier = carrier;
+        this.packets = packets;
     }
 
     @Override
     public void crash(int node, boolean durableStateLost) {
         states.crash(node, durableStateLost);
+        carrier.onCrash(node);
+    }
+
+    @Override
+    public void crashDroppingInFlight(BitSet nodes, boolean durableStateLost) {
+        nodes.stream().forEach(node -> states.crash(node, durableStateLost));
+        dropCrashedInFlight(nodes);
     }
 
     @Override
@@ -59,17 +70,32 @@ final class FaultControl implements NodeControl {
 
     @Override
     public void ratesChanged(int node) {
-        links.setRates(node, conditions.rateFactor(node));
+        carrier.setRates(node, conditions.rateFactor(node));
+        PacketWire wire = packets.get();
+        if (wire != null) {
+            wire.transport().onRatesChanged(node);
+        }
+    }
+
+    @Override
+    public void cut(PathTest cut) {
+        carrier.onCut(cut);
     }
 
     @Override
     public void dropCutInFlight(PathTest cut) {
-        dropper.drop(cut, DropReason.CUT_IN_FLIGHT);
+        dropInFlight(cut, DropReason.CUT_IN_FLIGHT);
     }
 
     @Override
     public void dropCrashedInFlight(BitSet crashed) {
         crashed.stream().forEach(node -> links.clear(node, kernel.now()));
-        dropper.drop((from, to) -> crashed.get(from) || crashed.get(to), DropReason.CRASHED_IN_FLIGHT);
+        dropInFlight((from, to) -> crashed.get(from) || crashed.get(to), DropReason.CRASHED_IN_FLIGHT);
+        crashed.stream().forEach(carrier::onCrash);
+    }
+
+    private void dropInFlight(PathTest test, DropReason reason) {
+        PacketWire wire = packets.get();
+        carrier.dropInFlight(test, reason, wire == null ? null : wire.events());
     }
 }

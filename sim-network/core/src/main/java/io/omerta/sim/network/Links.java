@@ -1,22 +1,20 @@
 package io.omerta.sim.network;
 
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.region.Routes;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The access links of all nodes and the edges of a topology: how fast each is and, if messages share them, until when it is taken. */
+/** The rates of all access links and edges. Without contention it also estimates the waits that are left out. */
 final class Links {
-    /** Instead of a time: the queue of the link is full. */
-    static final long FULL = -1;
-
+    private static final int[] NO_ARCS = {};
     private static final double NANOS_PER_SECOND_BY_BITS_PER_BYTE = 8e9;
 
     /** Skipped waits are estimated from the first nodes only, whose links stay in the processor's cache. */
     private static final int MOST_WATCHED_NODES = 1 << 14;
 
     private final NodePopulation population;
-    private final boolean shared;
-    private final long queueLimitNanos;
     private final double[] uploadNanosPerByte;
     private final double[] downloadNanosPerByte;
     private final long[] uplinkFree;
@@ -34,11 +32,9 @@ final class Links {
     private int longestFrom;
     private int longestTo;
 
-    Links(NodePopulation population, Contention contention, long queueLimitNanos) {
+    Links(NodePopulation population) {
         int nodes = population.nodes();
         this.population = population;
-        this.shared = contention == Contention.QUEUES;
-        this.queueLimitNanos = queueLimitNanos;
         this.uploadNanosPerByte = new double[nodes];
         this.downloadNanosPerByte = new double[nodes];
         this.uplinkFree = new long[nodes];
@@ -52,7 +48,7 @@ final class Links {
     }
 
     /**
-     * Lets the links of a node run at a fraction of their rate. Messages that hold a place in a queue keep it.
+     * Lets the links of a node run at a fraction of their rate.
      *
      * @param factor in (0, 1]
      */
@@ -62,75 +58,65 @@ final class Links {
                 NANOS_PER_SECOND_BY_BITS_PER_BYTE / (population.downloadBitsPerSecond(node) * factor);
     }
 
-    /** Whether messages queue, so that each has to enter the downlink of its receiver. */
-    boolean areShared() {
-        return shared;
+    int nodes() {
+        return population.nodes();
     }
 
-    /** Takes the next turn on a node's uplink; gives the time at which it begins, or {@link #FULL}. */
-    long takeUplink(int node, long readyAt, int sizeBytes) {
-        if (!shared) {
-            return readyAt;
-        }
-        long begin = Math.max(readyAt, uplinkFree[node]);
-        if (begin - readyAt > queueLimitNanos) {
-            return FULL;
-        }
-        uplinkFree[node] = begin + nanos(sizeBytes, uploadNanosPerByte[node]);
-        return begin;
+    /** Null unless edges have capacities. */
+    @Nullable
+    Routes routes() {
+        return routes;
     }
 
-    /** Takes the next turn on a node's downlink; gives the time at which it ends, or {@link #FULL}. */
-    long takeDownlink(int node, long readyAt, int sizeBytes) {
-        long begin = Math.max(readyAt, downlinkFree[node]);
-        if (begin - readyAt > queueLimitNanos) {
-            return FULL;
-        }
-        long end = begin + nanos(sizeBytes, downloadNanosPerByte[node]);
-        downlinkFree[node] = end;
-        return end;
+    /** The arcs between two nodes; none unless edges have capacities. */
+    int[] path(int from, int to) {
+        return routes == null ? NO_ARCS : routes.path(population.regionOf(from), population.regionOf(to));
     }
 
-    /** From the first bit sent to the last one received, without propagation: the slower link decides. */
-    long transmissionNanos(int from, int to, int sizeBytes) {
-        return sizeBytes == 0 ? 0 : nanos(sizeBytes, Math.max(uploadNanosPerByte[from], downloadNanosPerByte[to]));
+    double uploadNanosPerByte(int node) {
+        return uploadNanosPerByte[node];
+    }
+
+    double downloadNanosPerByte(int node) {
+        return downloadNanosPerByte[node];
+    }
+
+    /** 0 for an arc without a limit. */
+    double arcNanosPerByte(int arc) {
+        return NANOS_PER_SECOND_BY_BITS_PER_BYTE
+                / Objects.requireNonNull(routes).bitsPerSecond(arc);
+    }
+
+    double slowestNanosPerByte(int from, int to) {
+        double slowest = Math.max(uploadNanosPerByte[from], downloadNanosPerByte[to]);
+        for (int arc : path(from, to)) {
+            slowest = Math.max(slowest, arcNanosPerByte(arc));
+        }
+        return slowest;
     }
 
     /**
-     * How long after the first bit the downlink is needed. Behind a slower uplink that is late: the downlink then runs at
-     * its own rate up to the last bit, and other messages may pass before.
-     */
-    long downlinkLagNanos(int from, int to, int sizeBytes) {
-        return Math.max(0, nanos(sizeBytes, uploadNanosPerByte[from]) - nanos(sizeBytes, downloadNanosPerByte[to]));
-    }
-
-    /**
-     * Accounts for a message on its path. Every edge is booked when the message is sent, so the longest backlog on the path is
-     * its wait.
+     * Accounts for a message that has every link to itself. The longest backlog on its path is the wait that is left out.
      *
      * @param start when it leaves its sender
-     * @return the time that the edges of a topology add to that of the access links
+     * @return its transmission time on the slowest link
      */
-    long cross(int from, int to, int sizeBytes, long now, long start) {
+    long crossAlone(int from, int to, int sizeBytes, long now, long start) {
         long begin = start;
-        long slower = 0;
-        if (routes != null) {
-            long access = transmissionNanos(from, to, sizeBytes);
-            for (int arc : routes.path(population.regionOf(from), population.regionOf(to))) {
-                long busy = nanos(sizeBytes, NANOS_PER_SECOND_BY_BITS_PER_BYTE / routes.bitsPerSecond(arc));
-                begin = Math.max(begin, book(arcFree, arc, now, busy));
-                slower = Math.max(slower, busy - access);
-            }
-        }
-        if (shared) {
-            return begin - start + slower;
+        long up = sizeBytes == 0 ? 0 : nanos(sizeBytes, uploadNanosPerByte[from]);
+        long down = sizeBytes == 0 ? 0 : nanos(sizeBytes, downloadNanosPerByte[to]);
+        long slowest = Math.max(up, down);
+        for (int arc : path(from, to)) {
+            long busy = nanos(sizeBytes, arcNanosPerByte(arc));
+            begin = Math.max(begin, book(arcFree, arc, now, busy));
+            slowest = Math.max(slowest, busy);
         }
         if (from < MOST_WATCHED_NODES) {
             messages++;
-            begin = Math.max(begin, book(uplinkFree, from, now, nanos(sizeBytes, uploadNanosPerByte[from])));
+            begin = Math.max(begin, book(uplinkFree, from, now, up));
         }
         if (to < MOST_WATCHED_NODES) {
-            begin = Math.max(begin, book(downlinkFree, to, now, nanos(sizeBytes, downloadNanosPerByte[to])));
+            begin = Math.max(begin, book(downlinkFree, to, now, down));
         }
         skippedNanos += (double) (begin - start);
         if (begin - start > longestSkippedNanos) {
@@ -138,7 +124,7 @@ final class Links {
             longestFrom = from;
             longestTo = to;
         }
-        return slower;
+        return slowest;
     }
 
     /** Takes the next turn on a link; gives the time at which it begins. */
@@ -152,13 +138,13 @@ final class Links {
         return new SkippedQueueing(skippedNanos / Math.max(1, messages), longestSkippedNanos, longestFrom, longestTo);
     }
 
-    /** Forgets what is queued at both links of a node. */
+    /** Forgets the backlog at both links of a node. */
     void clear(int node, long now) {
         uplinkFree[node] = now;
         downlinkFree[node] = now;
     }
 
-    private static long nanos(int sizeBytes, double nanosPerByte) {
-        return Math.round(sizeBytes * nanosPerByte);
+    static long nanos(double bytes, double nanosPerByte) {
+        return Math.min(Math.round(bytes * nanosPerByte), EventKernel.MAX_TIME_NANOS);
     }
 }

@@ -25,6 +25,9 @@ public interface MessageHandler {
         return body;
     }
 
+    /** The network has duplicated a message: before {@code send} returns, or later if the message had to wait. */
+    default void onDuplicated(int to, int from, long payload) {}
+
     /**
      * A message will not arrive. For models of connections, whose sender learns of a failure; a model of datagrams
      * leaves this alone. Called at the moment of the drop, for a drop at sending before {@code send} returns.

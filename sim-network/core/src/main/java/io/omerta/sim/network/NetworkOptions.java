@@ -8,8 +8,8 @@ import org.apiguardian.api.API;
  *
  * @param contention how messages share links
  * @param randomLoss whether access links lose messages with their own probability
- * @param queueLimitNanos longest time that a message may wait for a link; one that would wait longer is dropped
- * @param heldLimit messages and timers that may wait at one paused or clogged node
+ * @param queueLimitNanos longest time that a message may wait for a link at its full rate; one that would wait longer is dropped
+ * @param heldLimit messages and timers that may wait at one paused, clogged or busy node
  * @param overrides paths that differ
  */
 @API(status = API.Status.STABLE)

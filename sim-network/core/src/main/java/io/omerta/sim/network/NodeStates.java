@@ -8,7 +8,6 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Which nodes are up, paused or clogged, their timers, and what waits at those that cannot take it now. */
@@ -16,7 +15,6 @@ final class NodeStates {
     private final EventKernel kernel;
     private final Conditions conditions;
     private final int heldLimit;
-    private final HeldMessageDropped heldMessageDropped;
 
     private final int[] crashes;
     private final int[] pauses;
@@ -28,7 +26,7 @@ final class NodeStates {
     private final BitSet restarting = new BitSet();
 
     private final TreeMap<Integer, Deque<Held>> held = new TreeMap<>();
-    private final TreeSet<Integer> messageTypes = new TreeSet<>();
+    private final TreeMap<Integer, HeldMessageDropped> messageTypes = new TreeMap<>();
     private final List<NodeLifecycle> lifecycles = new ArrayList<>();
 
     /** Made when it is first needed, which few runs do. */
@@ -41,33 +39,31 @@ final class NodeStates {
     @Nullable
     NodeObserver observer;
 
+    /** Null until a node is busy, because declaring its event changes the trace. */
+    @Nullable
+    Processors processors;
+
     /** Told of messages that waited at a node when it crashed. */
     @FunctionalInterface
     interface HeldMessageDropped {
-        void dropped(int deliveryType, int to, long payload, long fromAndSize);
+        void dropped(int to, long payload, long envelope);
     }
 
     /** An event that waits at its node. */
     private record Held(int type, long a, long b, long c, @Nullable Object body) {}
 
-    NodeStates(
-            EventKernel kernel,
-            Conditions conditions,
-            int nodes,
-            int heldLimit,
-            HeldMessageDropped heldMessageDropped) {
+    NodeStates(EventKernel kernel, Conditions conditions, int nodes, int heldLimit) {
         this.kernel = kernel;
         this.conditions = conditions;
         this.heldLimit = heldLimit;
-        this.heldMessageDropped = heldMessageDropped;
         this.crashes = new int[nodes];
         this.pauses = new int[nodes];
         this.clogs = new int[nodes];
         this.incarnation = new int[nodes];
     }
 
-    void declareMessage(int deliveryType) {
-        messageTypes.add(deliveryType);
+    void declareMessage(int deliveryType, HeldMessageDropped onCrash) {
+        messageTypes.put(deliveryType, onCrash);
     }
 
     void addLifecycle(NodeLifecycle lifecycle) {
@@ -99,12 +95,13 @@ final class NodeStates {
     long heldMessages() {
         return held.values().stream()
                 .flatMap(Deque::stream)
-                .filter(event -> messageTypes.contains(event.type()))
+                .filter(event -> messageTypes.containsKey(event.type()))
                 .count();
     }
 
     /** @param missed takes the timers that ran out during a pause; null to treat them like others */
     int timerKind(String name, TimerHandler.WithBody handler, @Nullable TimerHandler missed) {
+        TimerHandler.WithBody late = missed == null ? handler : (node, payload, body) -> missed.onTimer(node, payload);
         int[] type = new int[1];
         type[0] = kernel.eventType(name, (node, source, payload, life, waited, body) -> {
             if (life != incarnation[node] || !isUp(node)) {
@@ -116,19 +113,37 @@ final class NodeStates {
                         .add(new Held(type[0], payload, life, missed == null ? 0 : 1, body));
                 return;
             }
-            if (observer != null) {
-                observer.onTimer(node, name);
-            }
-            isInTimer = true;
-            if (missed != null && waited != 0) {
-                missed.onTimer(node, payload);
+            TimerHandler.WithBody due = waited == 0 ? handler : late;
+            if (processors != null && processors.isOccupied(node)) {
+                processors.addInput(
+                        node,
+                        new Processors.Task(Processors.TIMER, () -> fire(name, due, node, payload, body), () -> {}));
             } else {
-                handler.onTimer(node, payload, body);
+                fire(name, due, node, payload, body);
             }
-            isInTimer = false;
         });
         timerTypes.set(type[0]);
         return type[0];
+    }
+
+    private void fire(String name, TimerHandler.WithBody handler, int node, long payload, @Nullable Object body) {
+        if (observer != null) {
+            observer.onTimer(node, name);
+        }
+        isInTimer = true;
+        handler.onTimer(node, payload, body);
+        isInTimer = false;
+    }
+
+    void busy(int node, long nanos) {
+        if (isUp(node) && nanos > 0) {
+            processors = processors == null ? new Processors(kernel, crashes.length, this::isAwake) : processors;
+            processors.addWork(node, nanos);
+        }
+    }
+
+    long busyNanos(int node) {
+        return processors == null ? 0 : processors.remainingNanos(node);
     }
 
     boolean cancelTimer(long handle) {
@@ -144,11 +159,12 @@ final class NodeStates {
             throw new IllegalArgumentException("a timer cannot run for " + delayNanos + " ns");
         }
         long delay = conditions.clear(node, node) ? delayNanos : byTrueTime(node, delayNanos);
+        long begin = kernel.now() + busyNanos(node);
         if (delay == 0 && isInTimer) {
             instantTimers = instantTimers == null ? new InstantTimers(crashes.length) : instantTimers;
             instantTimers.count(node, kernel.now());
         }
-        long at = delay > EventKernel.MAX_TIME_NANOS - kernel.now() ? EventKernel.MAX_TIME_NANOS : kernel.now() + delay;
+        long at = delay > EventKernel.MAX_TIME_NANOS - begin ? EventKernel.MAX_TIME_NANOS : begin + delay;
         return kernel.schedule(at, node + 1, timerKind, node, payload, incarnation[node], 0, body);
     }
 
@@ -170,9 +186,13 @@ final class NodeStates {
         boolean wasUp = crashes[node]++ == 0;
         Deque<Held> queue = held.getOrDefault(node, new ArrayDeque<>());
         for (Held event = queue.poll(); event != null; event = queue.poll()) {
-            if (messageTypes.contains(event.type())) {
-                heldMessageDropped.dropped(event.type(), node, event.a(), event.b());
+            HeldMessageDropped message = messageTypes.get(event.type());
+            if (message != null) {
+                message.dropped(node, event.a(), event.b());
             }
+        }
+        if (processors != null) {
+            processors.onCrash(node);
         }
         if (wasUp || durableStateLost) {
             lifecycles.forEach(lifecycle -> lifecycle.onCrash(node, durableStateLost));
@@ -194,6 +214,9 @@ final class NodeStates {
     void pause(int node) {
         conditions.trouble(node);
         if (pauses[node]++ == 0) {
+            if (processors != null) {
+                processors.onPause(node);
+            }
             lifecycles.forEach(lifecycle -> lifecycle.onPause(node));
         }
     }
@@ -202,6 +225,9 @@ final class NodeStates {
         conditions.relieve(node);
         if (--pauses[node] > 0) {
             return;
+        }
+        if (processors != null) {
+            processors.onResume(node);
         }
         lifecycles.forEach(lifecycle -> lifecycle.onResume(node));
         if (restarting.get(node)) {
@@ -233,7 +259,7 @@ final class NodeStates {
         }
         Deque<Held> kept = new ArrayDeque<>();
         for (Held event : queue) {
-            if (clogs[node] > 0 && messageTypes.contains(event.type())) {
+            if (clogs[node] > 0 && messageTypes.containsKey(event.type())) {
                 kept.add(event);
             } else {
                 kernel.schedule(

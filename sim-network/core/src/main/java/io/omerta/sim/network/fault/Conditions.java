@@ -20,6 +20,8 @@ public final class Conditions {
     private final ByNode<ActivePartition> partitions;
     private final ByNode<Spell> spells;
     private long spellsBegun;
+    private boolean expectsFaults;
+    private boolean expectsThrottles;
 
     public Conditions(int nodes) {
         troubles = new int[nodes];
@@ -46,6 +48,8 @@ public final class Conditions {
 
     /** What the conditions do to one message. */
     public static final class Fate {
+        int from;
+        int to;
         boolean partitioned;
         boolean lost;
         boolean corrupted;
@@ -107,6 +111,23 @@ public final class Conditions {
         return troublesOfAll == 0 || (troubles[from] | troubles[to]) == 0;
     }
 
+    void expect(Fault fault) {
+        expectsFaults = true;
+        expectsThrottles |= fault instanceof NodeFault atNodes && atNodes.rateFactor() != 1;
+    }
+
+    /** Whether any fault has been scheduled. Links do less bookkeeping without. */
+    @API(status = API.Status.INTERNAL)
+    public boolean expectsFaults() {
+        return expectsFaults;
+    }
+
+    /** Whether a fault has been scheduled that changes the rate of links. */
+    @API(status = API.Status.INTERNAL)
+    public boolean expectsThrottles() {
+        return expectsThrottles;
+    }
+
     /** Marks a node as touched by one more condition, so that {@link #clear} no longer holds for it. */
     public void trouble(int node) {
         troubles[node]++;
@@ -121,6 +142,8 @@ public final class Conditions {
 
     /** Decides the fate of one message, with draws from the stream of its sender. */
     public void decide(int from, int to, RandomStream stream, Fate fate) {
+        fate.from = from;
+        fate.to = to;
         fate.partitioned = blocked(from, to);
         fate.lost = false;
         fate.corrupted = false;
@@ -155,11 +178,11 @@ public final class Conditions {
 
     /** Whether every message from one node to the other is stopped, lost or damaged. */
     public boolean stopsAll(int from, int to) {
-        return stopsAll(from) || stopsAll(to) || blocked(from, to);
+        return stopsAllAt(from, from, to) || stopsAllAt(to, from, to) || blocked(from, to);
     }
 
-    private boolean stopsAll(int node) {
-        return spells.of(node).stream().anyMatch(spell -> spell.fault.stopsAll());
+    private boolean stopsAllAt(int node, int from, int to) {
+        return spells.of(node).stream().anyMatch(spell -> spell.fault.stopsAll(from, to));
     }
 
     /** Time that a node takes before each send, nanoseconds. */

@@ -37,13 +37,12 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
     }
 
     /**
-     * What happens to messages already on their way when the fault begins. A message is on its way from the moment it is
-     * handed to the network, so also while it waits for a link.
+     * What happens to messages already on their way when the fault begins.
      */
     enum InFlight {
-        /** They arrive (if their receiver still can receive). */
+        /** Those that have left their sender arrive. Without contention a message leaves as soon as it is sent. */
         DELIVER,
-        /** They are lost. */
+        /** They are lost, also those that wait for a link. */
         DROP
     }
 
@@ -102,9 +101,10 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
 
         @Override
         public void begin(BitSet where, Conditions conditions, NodeControl control) {
-            where.stream().forEach(node -> control.crash(node, loseDurableState));
             if (inFlight == InFlight.DROP) {
-                control.dropCrashedInFlight(where);
+                control.crashDroppingInFlight(where, loseDurableState);
+            } else {
+                where.stream().forEach(node -> control.crash(node, loseDurableState));
             }
         }
 

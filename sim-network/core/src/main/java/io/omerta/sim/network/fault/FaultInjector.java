@@ -68,8 +68,11 @@ public final class FaultInjector {
     }
 
     private void schedule(Fault fault, int number, RandomStream stream) {
-        if (fault instanceof NodeFault atNodes) {
+        conditions.expect(fault);
+        if (fault instanceof NodeFault given) {
             BitSet nodes = selection.select(fault.nodes(), stream, new BitSet());
+            NodeFault atNodes =
+                    given instanceof Link link ? link.between(nodes, selection.peers(link.to(), stream, nodes)) : given;
             String kind = fault.getClass().getSimpleName();
             kernel.scheduleControl(fault.at(), kind + " begins", () -> {
                 begun.merge(kind, nodes.isEmpty() ? 0L : 1L, Long::sum);
@@ -117,6 +120,8 @@ public final class FaultInjector {
             conditions.begin(active);
             if (partition.inFlight() == InFlight.DROP) {
                 control.dropCutInFlight(active::blocks);
+            } else {
+                control.cut(active::blocks);
             }
             long opens = period == 0 || period / 2 > end - at ? end : at + period / 2;
             endlessFlaps += endless;

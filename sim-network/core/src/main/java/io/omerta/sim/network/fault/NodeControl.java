@@ -9,6 +9,12 @@ public interface NodeControl {
     /** The node goes down, once more if it is down already. */
     void crash(int node, boolean durableStateLost);
 
+    /** The nodes go down, and every message on its way from or to them is lost. */
+    default void crashDroppingInFlight(BitSet nodes, boolean durableStateLost) {
+        nodes.stream().forEach(node -> crash(node, durableStateLost));
+        dropCrashedInFlight(nodes);
+    }
+
     /** One crash of the node is over; it runs again when all are. */
     void restart(int node);
 
@@ -23,6 +29,9 @@ public interface NodeControl {
 
     /** One clog of the node is over; held messages arrive when all are. */
     void unclog(int node);
+
+    /** Paths were cut: a message that an uplink's queue is transmitting on one of them is lost. */
+    default void cut(PathTest cut) {}
 
     /** Drops every message on its way along a path that was cut. */
     void dropCutInFlight(PathTest cut);

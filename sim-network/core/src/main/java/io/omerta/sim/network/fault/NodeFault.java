@@ -34,6 +34,11 @@ public non-sealed interface NodeFault extends Fault {
         return false;
     }
 
+    /** The same for one path from or to one of its nodes. */
+    default boolean stopsAll(int from, int to) {
+        return stopsAll();
+    }
+
     /** Time that a node takes before each send. */
     default long processingDelayNanos() {
         return 0;

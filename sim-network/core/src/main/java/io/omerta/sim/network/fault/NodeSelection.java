@@ -100,6 +100,12 @@ public final class NodeSelection {
         return members;
     }
 
+    /** The other ends of paths from some nodes. Those that are drawn at random are none of these. */
+    BitSet peers(NodeSelector selector, RandomStream stream, BitSet senders) {
+        boolean drawn = selector instanceof NodeSelector.Fraction || selector instanceof NodeSelector.Count;
+        return drawn ? group(selector, stream, senders) : select(selector, stream, senders);
+    }
+
     /** Nobody lives in a region that does not exist, but a selection that names one is a mistake. */
     private int known(int index, String what, String key, List<String> keys) {
         if (index < 0) {

@@ -8,7 +8,6 @@ import io.omerta.sim.schema.EitherSchema.Shape;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
-import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.ProbabilitySchema;
@@ -48,10 +47,8 @@ public final class SelectorSchema {
             "any number",
             "This many nodes, drawn at random.");
 
-    private static final Form<NodeSelector> IDS = new Form<>(
-            Shape.LIST,
-            new ListSchema<>("node ids", TextSchema.reference(Names.Kind.NODE, "node_0"), 1, NodePopulation.MOST_NODES)
-                    .map(NodeSelector.Ids::new));
+    private static final Form<NodeSelector> IDS =
+            new Form<>(Shape.LIST, NodeList.of(1, NodePopulation.MOST_NODES).map(NodeSelector.Ids::new));
     private static final Form<NodeSelector> RULE = new Form<>(
             Shape.MAPPING,
             ObjectSchema.exactlyOne(
@@ -65,6 +62,14 @@ public final class SelectorSchema {
     public static final SchemaNode<NodeSelector> GROUP = new EitherSchema<>(List.of(
             new Form<NodeSelector>(
                     Shape.TEXT, ChoiceSchema.of("others", new NodeSelector.Others(), "all", new NodeSelector.All())),
+            IDS,
+            RULE));
+
+    /** One end of some paths: any set of nodes, or one node without brackets. */
+    static final SchemaNode<NodeSelector> END = new EitherSchema<>(List.of(
+            new Form<NodeSelector>(Shape.TEXT, ChoiceSchema.of("all", new NodeSelector.All())),
+            new Form<NodeSelector>(
+                    Shape.TEXT, NodeList.single(NodePopulation.MOST_NODES).map(NodeSelector.Ids::new)),
             IDS,
             RULE));
 

@@ -20,6 +20,11 @@ public abstract class Routes extends AbstractList<List<Double>> {
     /** Capacity of an arc; infinite if it has no limit. */
     public abstract double bitsPerSecond(int arc);
 
+    /** Delay of an arc, which says when a message reaches the queues after it. By default it reaches all at once. */
+    public double arcDelayMillis(int arc) {
+        return 0;
+    }
+
     /** One-way delay of a path. */
     public abstract double delayMillis(int from, int to);
 

@@ -90,6 +90,11 @@ final class ShortestRoutes extends Routes {
     }
 
     @Override
+    public double arcDelayMillis(int arc) {
+        return arcs.get(arc).nanos() / 1e6;
+    }
+
+    @Override
     public double delayMillis(int from, int to) {
         return route(from, to).millis();
     }

@@ -63,6 +63,7 @@ final class Flow {
     private long waitingSinceNanos;
     private boolean timerRuns;
     private long timer;
+    private long timerFromNanos;
 
     Flow(ReliableTransport transport, int from, int to, int handshakes) {
         this.transport = transport;
@@ -240,6 +241,7 @@ final class Flow {
 
     private void startTimer(long fromNanos) {
         timer = transport.schedule(fromNanos + timeout.nanos(), this, this::onTimeout);
+        timerFromNanos = fromNanos;
         timerRuns = true;
     }
 
@@ -254,8 +256,27 @@ final class Flow {
         state = State.DRAINING;
         stopTimer();
         if (stream.undeliveredCount() > 0) {
-            transport.schedule(
-                    Math.max(transport.now(), forward.drainedNanos()) + 1, this, () -> close(Failure.SENDER_DOWN));
+            closeWhenDrained();
+        }
+    }
+
+    private void closeWhenDrained() {
+        transport.schedule(Math.max(transport.now(), forward.drainedNanos()) + 1, this, () -> {
+            if (forward.drainedNanos() > transport.now()) {
+                closeWhenDrained();
+            } else {
+                close(Failure.SENDER_DOWN);
+            }
+        });
+    }
+
+    void onRatesChanged() {
+        long latest = Math.max(transport.now(), forward.leftNanos());
+        outstanding.forEach(packet -> packet.leftNanos = Math.min(packet.leftNanos, latest));
+        waitingSinceNanos = Math.min(waitingSinceNanos, latest);
+        if (timerRuns && timerFromNanos > latest) {
+            stopTimer();
+            startTimer(latest);
         }
     }
 

@@ -82,6 +82,13 @@ public final class ReliableTransport {
         flowsOf(byReceiver, node).forEach(flow -> flow.close(Wire.Failure.RECEIVER_DOWN));
     }
 
+    /** The rates of a node's links have changed, so queued packets may leave sooner than their timers assume. */
+    @API(status = API.Status.INTERNAL)
+    public void onRatesChanged(int node) {
+        flowsOf(bySender, node).forEach(Flow::onRatesChanged);
+        flowsOf(byReceiver, node).forEach(Flow::onRatesChanged);
+    }
+
     private static List<Flow> flowsOf(TreeMap<Long, Flow> flows, int node) {
         return List.copyOf(flows.subMap(key(node, 0), key(node + 1, 0)).values());
     }

@@ -35,7 +35,12 @@ public interface Wire {
          */
         long send(int sizeBytes, long number, Runnable onArrival);
 
-        /** When the packets sent so far are due at the other end. */
+        /** By when the packets sent so far will have left the sender's queue, at the rates of this moment. */
+        default long leftNanos() {
+            return drainedNanos();
+        }
+
+        /** When the packets sent so far are due at the other end; asked again at that time. */
         long drainedNanos();
     }
 

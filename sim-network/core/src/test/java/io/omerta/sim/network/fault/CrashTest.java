@@ -130,12 +130,10 @@ final class CrashTest {
     }
 
     @Test
-    void aCrashThatDeliversLeavesTheQueuesOfItsLinks() {
+    void aCrashThatDeliversStillEmptiesItsUplink() {
         TestNetwork network = TestNetwork.queued(TestNetworks.fast(2)).faults(crash(1, 1, InFlight.DELIVER, 0));
         network.sendAt(0, 0, 1, 1000, 1).sendAt(2, 0, 1, 1000, 2).run();
-        assertEquals(
-                List.of(NEAR_NANOS + 1000 * FAST_BYTE_NANOS, NEAR_NANOS + 2000 * FAST_BYTE_NANOS),
-                network.arrivalTimes());
+        assertEquals(List.of(2 + NEAR_NANOS + 1000 * FAST_BYTE_NANOS), network.arrivalTimes());
     }
 
     @Test

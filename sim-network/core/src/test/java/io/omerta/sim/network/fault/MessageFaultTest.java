@@ -176,7 +176,7 @@ final class MessageFaultTest {
 
     @Test
     void aThrottleSlowsBothLinksOfTheNode() {
-        TestNetwork network = network(new Fault.Throttle(0, MILLIS, nodes(1), 0.1));
+        TestNetwork network = network(new Fault.Throttle(0, 100 * MILLIS, nodes(1), 0.1));
         network.sendAt(1, 0, 1, 1000, 1).sendAt(1, 1, 2, 1000, 2).run();
         assertEquals(List.of(1 + NEAR_NANOS + 10 * TURN, 1 + NEAR_NANOS + 10 * TURN), network.arrivalTimes());
     }

@@ -37,8 +37,6 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
     /** Messages of which both copies are on their way (false), or one is and the other has arrived (true). */
     private final Map<Sending, Boolean> twins = new LinkedHashMap<>();
 
-    private boolean wasCopied;
-
     private record Sending(int from, int to, long atNanos) {}
 
     PingModel(WorkloadSpec.Ping spec, Network network, Overlay overlay, RandomStreams streams) {
@@ -78,18 +76,13 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
             underWay++;
             int peer = peers.one(node, streams[node]);
             long now = network.kernel().now();
-            wasCopied = false;
             network.send(node, peer, ping, (int) spec.messageBytes(), now, null);
-            if (wasCopied) {
-                twins.put(new Sending(node, peer, now), false);
-            }
         }
     }
 
     @Override
-    public @Nullable Object copied(@Nullable Object body) {
-        wasCopied = true;
-        return body;
+    public void onDuplicated(int to, int from, long sentAt) {
+        twins.put(new Sending(from, to, sentAt), false);
     }
 
     @Override
