@@ -1,29 +1,32 @@
 package io.omerta.cli.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Adds a member to a steward's list, or removes it. */
+/** Adds peers to the member list and to the receivers of a reserve, or removes them. */
 @Command(
         name = "admit",
-        description = "Let a member receive portions from this node's reserve. Admit one identity for each person.",
+        description =
+                "Put peers on the member list, if this node is the steward. They also receive portions from its reserve, if it has one.",
         footer = {"", "Example:", "  omerta node admit laptop"},
         sortOptions = false)
 final class NodeAdmitCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Parameters(index = "0", paramLabel = "PEER", description = "Id of the peer, long or short, or its name.")
-    private String peer = "";
+    @Parameters(arity = "1..*", paramLabel = "PEER", description = "Id of a peer, long or short, or its name.")
+    private List<String> peers = new ArrayList<>();
 
-    @Option(names = "--undo", description = "Remove the member from the list. It keeps what it has received.")
+    @Option(names = "--undo", description = "Remove the peers instead. They keep their money and the network key.")
     private boolean undoes;
 
     @Mixin
@@ -38,11 +41,12 @@ final class NodeAdmitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode request = JsonNodeFactory.instance
+        ObjectNode request = JsonNodeFactory.instance
                 .objectNode()
                 .put("command", "admit")
-                .put("peer", peer)
+                .put("peer", peers.get(0))
                 .put("undo", undoes);
+        peers.stream().skip(1).forEach(request.putArray("more_peers")::add);
         NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), json, terminal);
         return CliExit.HELD.code();
     }

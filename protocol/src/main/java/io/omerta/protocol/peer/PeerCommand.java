@@ -9,10 +9,20 @@ import org.jspecify.annotations.Nullable;
 /** What the host of a {@link Peer} tells it beside the commands of its sessions. After a restart it tells of the neighbours again. */
 public sealed interface PeerCommand {
     /** There is a connection to a peer from now on. How many there are, and to whom, is for the host to bound. */
-    record NeighbourJoined(PeerId peer) implements PeerCommand {}
+    record NeighbourJoined(PeerId peer) implements PeerCommand {
+        @Override
+        public Input.Command toInput() {
+            return new Input.Command("neighbour-joined", peer.toByteArray());
+        }
+    }
 
     /** There is no connection to a peer any more. */
-    record NeighbourLeft(PeerId peer) implements PeerCommand {}
+    record NeighbourLeft(PeerId peer) implements PeerCommand {
+        @Override
+        public Input.Command toInput() {
+            return new Input.Command("neighbour-left", peer.toByteArray());
+        }
+    }
 
     /** The owner says for how much a peer is believed, in place of what was dealt with it; 0 for nothing. */
     record Trust(PeerId peer, long micros) implements PeerCommand {
@@ -29,13 +39,18 @@ public sealed interface PeerCommand {
         }
     }
 
-    PeerId peer();
+    /** The owner allows the income that is disputed now to be spent. */
+    record ReleaseDisputed() implements PeerCommand {
+        private static final String NAME = "release-disputed";
+
+        @Override
+        public Input.Command toInput() {
+            return new Input.Command(NAME, new byte[0]);
+        }
+    }
 
     /** As a host gives it to the machine. */
-    default Input.Command toInput() {
-        return new Input.Command(
-                this instanceof NeighbourJoined ? "neighbour-joined" : "neighbour-left", peer().toByteArray());
-    }
+    Input.Command toInput();
 
     /** The command that an input is, or null if it is none of these. */
     static @Nullable PeerCommand of(Input.Command input) {
@@ -44,6 +59,9 @@ public sealed interface PeerCommand {
             return new Trust(
                     PeerId.of(Arrays.copyOf(argument, PeerId.BYTES)),
                     ByteBuffer.wrap(argument).getLong(PeerId.BYTES));
+        }
+        if (input.name().equals(ReleaseDisputed.NAME)) {
+            return new ReleaseDisputed();
         }
         if (argument.length != PeerId.BYTES) {
             return null;

@@ -85,6 +85,8 @@ final class ProtocolV2 implements ProtocolVersion {
             leave(left.peer());
         } else if (command instanceof PeerCommand.Trust trust) {
             node.trust(trust.peer(), trust.micros());
+        } else if (command instanceof PeerCommand.ReleaseDisputed) {
+            node.releaseDisputed();
         }
     }
 

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
@@ -93,12 +95,11 @@ class MoneyOfPeersTest {
     void aPeerWhoseCompanionIsGoneWakesOnlyWhenItsOwnerTrustsAnother() {
         PeerMesh mesh = mesh();
         PeerNode node = mesh.nodes.get(WATCHED);
-        List<PeerId> neighbours =
-                node.connections.stream().map(PeerCommand::peer).toList();
+        List<PeerId> neighbours = node.connections.stream()
+                .map(joined -> ((PeerCommand.NeighbourJoined) joined).peer())
+                .toList();
         for (int other = 0; other < PeerMesh.SIZE; other++) {
-            if (!neighbours.subList(0, 2).contains(mesh.peer(other))) {
-                node.take(new PeerCommand.Trust(mesh.peer(other), 0).toInput());
-            }
+            node.take(new PeerCommand.Trust(mesh.peer(other), 0).toInput());
         }
         node.take(new PeerCommand.Trust(PeerId.of(new byte[PeerId.BYTES]), 1).toInput());
         mesh.runSeconds(900);
@@ -111,10 +112,45 @@ class MoneyOfPeersTest {
 
         assertTrue(money(mesh, WATCHED).isAwake());
         assertEquals(
-                List.of(MoneySetup.INTRODUCED_MICROS, MoneySetup.INTRODUCED_MICROS, 7L, 1L),
+                List.of(7L, 1L),
                 Wallet.of(money(mesh, WATCHED)).trusted().stream()
                         .map(Wallet.Trusted::believedMicros)
                         .toList());
+    }
+
+    @Test
+    void anAdmittedNeighbourKeepsAPeerOnlineWithoutTrustUntilItIsRemoved() {
+        PeerMesh mesh = mesh();
+        mesh.limits = mesh.limits.offering(Set.of(Feature.MEMBER_LISTS));
+        PeerNode node = mesh.nodes.get(WATCHED);
+        PeerNode steward = mesh.nodes.get(WATCHED + 12);
+        List<PeerId> neighbour = List.of(mesh.peer(OWNER));
+        for (PeerNode each : mesh.nodes) {
+            each.run();
+            each.take(new MemberCommand.Follow(new Appointment(steward.identity.peerId(), "test")).toInput());
+            node.take(new PeerCommand.Trust(each.identity.peerId(), each == steward ? 1 : 0).toInput());
+        }
+        mesh.runSeconds(400);
+        assertFalse(money(mesh, WATCHED).isAwake());
+
+        steward.take(new MemberCommand.Admit(neighbour).toInput());
+        mesh.runSeconds(5);
+        List<byte[]> journal = node.journal.readAll();
+        for (List<byte[]> shorter : List.of(
+                Peer.compacted(node.setup(), mesh.nowNanos, journal),
+                new JournalThinning(node.setup()).thinned(journal, bytes -> {}))) {
+            assertEquals(1, PeerJournal.split(shorter).members().size());
+            node.journal.replace(shorter);
+            node.run();
+            assertTrue(node.peer.members().isListed(mesh.peer(OWNER)));
+        }
+        mesh.runSeconds(180);
+        assertTrue(money(mesh, WATCHED).isAwake());
+        assertEquals(List.of(steward.identity.peerId()), money(mesh, WATCHED).jurors());
+
+        steward.take(new MemberCommand.Remove(neighbour).toInput());
+        mesh.runSeconds(400);
+        assertFalse(money(mesh, WATCHED).isAwake());
     }
 
     @Test

@@ -15,11 +15,13 @@ import io.omerta.node.recording.Replay;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.RunningNode;
+import io.omerta.node.service.StewardFile;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.members.MemberCommand;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -148,6 +150,7 @@ public final class Devnet implements AutoCloseable {
             NodeFolder node = new NodeFolder(folder.resolve(name(i)));
             node.create(new NetworkKey(key), identities.get(i), null, random);
             node.remember(founding.journal());
+            new StewardFile(node).appoint(founding.chains().get(0).owner(), new NetworkKey(key));
             node.found(founding.chains().get(i), founding.terms());
             configure(node, config);
             folders.add(node);
@@ -168,7 +171,7 @@ public final class Devnet implements AutoCloseable {
     }
 
     /**
-     * Starts all nodes. The first one is whom the others ask.
+     * Starts all nodes. The first one is whom the others ask, and the steward that admits them.
      *
      * @param log takes the warnings of all
      * @param proxy through which they reach each other, or null
@@ -194,6 +197,11 @@ public final class Devnet implements AutoCloseable {
                 proxy.attach(i, running.get(i).port());
             }
         }
+        running.get(0)
+                .peer()
+                .command(new MemberCommand.Admit(
+                                running.stream().map(RunningNode::peerId).toList())
+                        .toInput());
     }
 
     /**

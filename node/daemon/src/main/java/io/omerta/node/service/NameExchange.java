@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import io.omerta.node.config.PeerName;
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.wire.PeerId;
@@ -15,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Asks each new neighbour what it calls itself. Anyone can claim any name, so the first claim holds, and a name to which the
+ * Asks each new neighbour what it calls itself. Anyone can claim any name, so a second claim makes it ambiguous. A name to which the
  * configuration already grants something is only given by the owner.
  */
 final class NameExchange {
@@ -40,8 +41,8 @@ final class NameExchange {
 
     /** @param own this node's name, or an empty text */
     Recurring start(PeerId self, String own, Neighbours neighbours) {
-        if (!own.isEmpty() && names.idOf(own).isEmpty()) {
-            names.put(self, own);
+        if (!own.isEmpty() && names.holderOf(own).isEmpty()) {
+            names.put(ShortPeerId.of(self).hex(), own);
         }
         mesh.onRequest(TOPIC, (from, content, answer) -> answer.accept(own.getBytes(StandardCharsets.UTF_8)));
         return new Recurring("peer names", Duration.ZERO, Duration.ofSeconds(1), () -> poll(neighbours.connected()));

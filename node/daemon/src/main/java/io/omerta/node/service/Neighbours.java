@@ -7,7 +7,6 @@ import io.omerta.protocol.gossip.GossipNode;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -85,17 +84,9 @@ final class Neighbours {
         clocks.unsay(peer);
     }
 
-    /** What is wrong with them, in words. */
-    List<String> troubles() {
-        List<String> troubles = new ArrayList<>();
-        if (connected.isEmpty()) {
-            troubles.add("no peer is connected");
-        }
-        if (clocks.isMostOf(connected)) {
-            troubles.add("this node's clock differs from that of most neighbours by more than "
-                    + GossipNode.CLOCK_SKEW_MILLIS / 1_000 + " s: set it");
-        }
-        return troubles;
+    /** Whether this node's clock differs from that of most peers, counting those that could not connect because of it. */
+    boolean haveOtherClocks() {
+        return clocks.isMostOf(connected);
     }
 
     /** Hears what a link tells another listener. */

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
-import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.mesh.MeshStatus;
@@ -20,13 +19,14 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +54,9 @@ final class NodeAdmin implements AdminSocket.Handler {
             case "ping" -> ping(request.path("peer").asText());
             case "tx" -> sessions(request.path("session").asText());
             case "chain" -> chain(count(request.path("blocks").asText("" + BLOCKS_USUAL)));
-            case "wallet" -> new NodeMoney(node).wallet();
+            case "wallet" -> request.path("spend_disputed").asBoolean()
+                    ? new NodeMoney(node).releaseDisputed()
+                    : new NodeMoney(node).wallet();
             case "trust" -> trust(request.path("peer").asText());
             case "carry" -> FirstBalances.list(
                     node,
@@ -64,10 +66,8 @@ final class NodeAdmin implements AdminSocket.Handler {
             case "grace" -> GraceSwitch.announce(
                     node, request.path("days").asInt(), request.path("hours").asLong());
             case "supply" -> new NodeSupply(node).supply(request);
-            case "admit" -> new NodeSupply(node)
-                    .admit(
-                            peer(request.path("peer").asText()),
-                            request.path("undo").asBoolean());
+            case "admit" -> admit(request);
+            case "members" -> new NodeMembers(node).table();
             case "audit" -> new AuditReport(node).of(peer(request.path("peer").asText()));
             case "pay" -> new NodeMoney(node)
                     .pay(
@@ -79,7 +79,10 @@ final class NodeAdmin implements AdminSocket.Handler {
             case "invite" -> invite(
                     request.path("address").asText(),
                     Duration.ofHours(request.path("hours").asLong(168)));
-            case "name" -> name(request.path("peer").asText());
+            case "name" -> JSON.createObjectNode()
+                    .put(
+                            "peer",
+                            new PeerLookup(node).rename(request.path("peer").asText()));
             case "rekey" -> rekey(request.path("key").asText());
             case "drain" -> drain(request.path("on"));
             case "reload" -> reload();
@@ -107,6 +110,7 @@ final class NodeAdmin implements AdminSocket.Handler {
         answer.put("offer", node.providing().summary());
         answer.put("network", node.folder().network().networkId());
         answer.put("grace_period", node.peer().terms().grace().text());
+        new NodeMembers(node).describe(answer);
         answer.put("port", node.port());
         answer.put(
                 "uptime_seconds",
@@ -194,24 +198,8 @@ final class NodeAdmin implements AdminSocket.Handler {
         return answer;
     }
 
-    /** The peer that is meant by its id, long or short, or by its name. */
     private PeerId peer(String text) {
-        String id = text.toLowerCase(Locale.ROOT);
-        if (node.peerId().toHex().equals(id)
-                || ShortPeerId.of(node.peerId()).hex().equals(id)) {
-            throw new NodeRefusedException(text + " is this node itself; name another member");
-        }
-        return Stream.of(
-                        node.members(),
-                        new NodeMoney(node).partners(),
-                        node.community().steward().admitted())
-                .flatMap(List::stream)
-                .filter(known -> known.toHex().equals(id)
-                        || ShortPeerId.of(known).hex().equals(id)
-                        || (!text.isEmpty() && node.names().of(known).equals(text)))
-                .findFirst()
-                .orElseThrow(() -> new NodeRefusedException(
-                        "no peer \"" + text + "\" is known; \"omerta node peers\" lists the neighbours of this node"));
+        return new PeerLookup(node).find(text);
     }
 
     private ObjectNode ping(String text) {
@@ -229,38 +217,16 @@ final class NodeAdmin implements AdminSocket.Handler {
         return new NodeMoney(node).trust(peer(text.substring(0, equals)), text.substring(equals + 1));
     }
 
-    private ObjectNode name(String text) {
-        int equals = text.indexOf('=');
-        if (equals < 0) {
-            throw new NodeRefusedException("a name is given by PEER=NAME, and taken away by PEER=");
-        }
-        PeerId peer = peer(text.substring(0, equals));
-        node.names().put(peer, text.substring(equals + 1));
-        return JSON.createObjectNode().put("peer", node.names().text(peer));
+    private synchronized ObjectNode admit(JsonNode request) {
+        Set<PeerId> peers = new LinkedHashSet<>();
+        peers.add(peer(request.path("peer").asText()));
+        request.path("more_peers").forEach(text -> peers.add(peer(text.asText())));
+        return new NodeMembers(node)
+                .admit(List.copyOf(peers), request.path("undo").asBoolean());
     }
 
-    /** @param key nothing for a new key, an invite that holds it, or "done" to forget the former one */
     private synchronized ObjectNode rekey(String key) {
-        NetworkKeys keys = node.folder().networkKeys();
-        if (key.equals("done")) {
-            keys.forget();
-        } else if (key.isEmpty()) {
-            byte[] secret = new byte[NetworkKey.BYTES];
-            new SecureRandom().nextBytes(secret);
-            keys.change(new NetworkKey(secret));
-        } else {
-            keys.change(InviteLink.parse(key, Instant.now()).key());
-        }
-        node.takeKeys();
-        return JSON.createObjectNode()
-                .put("network", node.folder().network().networkId())
-                .put(
-                        "next",
-                        keys.areChanging()
-                                ? "send an invite to each member that stays, for \"omerta node rekey INVITE\"; then each runs"
-                                        + " \"omerta node rekey done\""
-                                : "do this on every member; a node with only the old key is excluded within three minutes of"
-                                        + " the last one");
+        return new NodeRekey(node).rekey(key);
     }
 
     private ObjectNode sessions(String session) {
@@ -337,7 +303,10 @@ final class NodeAdmin implements AdminSocket.Handler {
                 node.identity().signer(),
                 ByteString.of(TermsFile.encode(terms)));
         ObjectNode answer = JSON.createObjectNode()
-                .put("invite", InviteLink.of(invite))
+                .put(
+                        "invite",
+                        InviteLink.of(new StewardFile(node.folder())
+                                .addTo(invite, node.identity().signer())))
                 .put("expires", now.plus(validity).toString());
         return terms.grace().days() == 0
                 ? answer

@@ -11,11 +11,11 @@ import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.node.DisputedIncome;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
-import io.omerta.protocol.money.node.MoneyWarnings;
 import io.omerta.protocol.money.node.UnsignedLock;
 import io.omerta.protocol.money.node.Wallet;
+import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
@@ -39,7 +39,7 @@ final class NodeMoney {
     private static final String LOCKED = "MONEY_LOCK";
     private static final String PAID = "MONEY_PAID";
     private static final String CLOSED = "MONEY_CLOSED";
-    private static final String BUSY = "the node is too busy to take a command; try again in a moment";
+    static final String BUSY = "the node is too busy to take a command; try again in a moment";
     private static final int LISTED_MAX = 50;
 
     private final RunningNode node;
@@ -65,6 +65,7 @@ final class NodeMoney {
 
     ObjectNode wallet() {
         terms();
+        DisputedIncome disputed = look(DisputedIncome::of);
         Wallet wallet = look(Wallet::of);
         Chain chain = node.look(peer -> peer.chain());
         List<Struct> locks = chain.history()
@@ -81,15 +82,14 @@ final class NodeMoney {
         answer.put("locked_credits", Amount.text(wallet.lockedMicros()));
         answer.put("deposit_credits", Amount.text(charges.depositsMicros()));
         answer.put("incoming_credits", Amount.text(wallet.incomingMicros()));
+        describe(disputed, answer);
         answer.put("earned_credits", Amount.text(total(chain, CLOSED)));
         answer.put("spent_credits", Amount.text(total(chain, PAID)));
         answer.put("fees_paid_credits", Amount.text(charges.feesMicros()));
         answer.put("risked_on_strangers_at_most", Amount.text(wallet.allowanceMicros()));
         if (!wallet.isAwake()) {
             answer.put(
-                    "note",
-                    node.look(peer -> NodeWarnings.absentAnchors(peer, node))
-                            .orElseGet(() -> WalletText.asleep(areThere(wallet))));
+                    "note", node.look(peer -> NodeWarnings.offline(peer, node)).orElseGet(WalletText::notOnlineYet));
         }
         node.look(peer -> NodeWarnings.missingWitnesses(peer, node)).ifPresent(why -> answer.put("waiting", why));
         look(UnsignedLock::of).ifPresent(lock -> answer.put("waiting", WalletText.waiting(lock, away(lock))));
@@ -112,18 +112,21 @@ final class NodeMoney {
                     .put("state", WalletText.state(deal, wallet.isAwake(), ZoneId.systemDefault()))
                     .put("locked_until", WalletText.lockedUntil(deal));
         });
-        List<PeerId> departed = look(MoneyWarnings::of).departedAnchors();
+        if (!disputed.payments().isEmpty()) {
+            ArrayNode rows = answer.putArray("disputed");
+            disputed.payments().stream().limit(LISTED_MAX).forEach(payment -> rows.addObject()
+                    .put("payer", node.names().text(payment.payer()))
+                    .put("disputed_credits", Amount.text(payment.micros()))
+                    .put("disputed_by", new NodeMembers(node).names(payment.jurors()))
+                    .put("may_be_spent", payment.isReleased()));
+        }
         ArrayNode trusted = answer.putArray("trust");
         wallet.trusted().stream().limit(LISTED_MAX).forEach(peer -> trusted.addObject()
                 .put("peer", node.names().text(peer.peer()))
                 .put("trusted_for_credits", Amount.text(peer.believedMicros()))
                 .put("at_risk_credits", Amount.text(peer.atRiskMicros()))
                 .put("connected", node.isConnected(peer.peer()))
-                .put(
-                        "why",
-                        departed.contains(peer.peer())
-                                ? "anchor: silent for over a day, so not required"
-                                : WalletText.why(peer)));
+                .put("why", WalletText.why(peer)));
         return answer;
     }
 
@@ -143,17 +146,30 @@ final class NodeMoney {
                 wallet.freeMicros(), node.look(peer -> peer.stewardship().reserveMicros()));
     }
 
-    private boolean areThere(Wallet wallet) {
-        List<Wallet.Trusted> trusted =
-                wallet.trusted().stream().filter(peer -> !peer.isLiar()).toList();
-        List<PeerId> anchors = trusted.stream()
-                .filter(Wallet.Trusted::isAnchor)
-                .map(Wallet.Trusted::peer)
-                .toList();
-        long connected =
-                trusted.stream().filter(peer -> node.isConnected(peer.peer())).count();
-        return connected >= Math.min(MoneySetup.COMPANIONS, trusted.size())
-                || (!anchors.isEmpty() && anchors.stream().allMatch(node::isConnected));
+    private static void describe(DisputedIncome income, ObjectNode answer) {
+        if (!income.payments().isEmpty()) {
+            answer.put("disputed_credits", Amount.text(income.micros()));
+        }
+        if (income.shortfallMicros() > 0) {
+            answer.put("shortfall_credits", Amount.text(income.shortfallMicros()));
+            income.deadlineSeconds()
+                    .ifPresent(seconds -> answer.put(
+                            "shortfall_due", Instant.ofEpochSecond(seconds).toString()));
+        }
+        WalletText.dispute(income).ifPresent(text -> answer.put("dispute", text));
+    }
+
+    /** Frees the income that is disputed now, and shows the wallet. */
+    ObjectNode releaseDisputed() {
+        requireActing();
+        if (look(DisputedIncome::of).payments().isEmpty()) {
+            throw new NodeRefusedException(
+                    "no income is disputed, so nothing was changed; \"omerta node wallet\" shows what is locked or on its way");
+        }
+        if (!node.peer().command(new PeerCommand.ReleaseDisputed().toInput())) {
+            throw new NodeRefusedException(BUSY);
+        }
+        return wallet();
     }
 
     private List<String> away(UnsignedLock lock) {
@@ -182,19 +198,22 @@ final class NodeMoney {
                     node.names().text(peer) + " has provably equivocated, and cannot be trusted");
         }
         requireActing();
+        long lost = look(money -> money.belief().lostMicros(peer, money.books().nowSeconds()));
         if (!node.peer().trust(peer, micros)) {
             throw new NodeRefusedException(BUSY);
         }
         long now =
                 look(money -> money.belief().believedMicros(peer, money.books().nowSeconds()));
-        return JSON.createObjectNode()
+        ObjectNode answer = JSON.createObjectNode()
                 .put("peer", node.names().text(peer))
                 .put("trusted_for_credits", Amount.text(now));
+        return lost > 0 ? answer.put("loss_cleared_credits", Amount.text(lost)) : answer;
     }
 
     void requireActing() {
         node.peer().listening().ifPresent(state -> {
-            throw new NodeRefusedException("this node signs nothing yet: " + state.meaning());
+            throw new NodeRefusedException(
+                    "this node signs nothing yet: " + node.wrongClock().orElse(state.meaning()));
         });
     }
 
@@ -237,6 +256,9 @@ final class NodeMoney {
             throw new NodeRefusedException("nothing can be paid with 0 credits");
         }
         requireActing();
+        node.look(own -> NodeWarnings.wrongClock(own, node)).ifPresent(why -> {
+            throw new NodeRefusedException("nothing was paid: " + why);
+        });
         if (node.peer().book().knowsVersion1Alone(peer)) {
             throw new NodeRefusedException(
                     node.names().text(peer)
@@ -272,6 +294,10 @@ final class NodeMoney {
         String amounts = Amount.text(spendable) + " credits now, not " + Amount.text(micros);
         if (fromReserve) {
             throw new NodeRefusedException("the reserve can pay " + amounts + "; \"omerta node supply\" shows it");
+        }
+        long held = look(DisputedIncome::of).heldMicros();
+        if (held > 0 && micros <= spendable + held) {
+            throw new NodeRefusedException("this node can spend " + amounts + ": " + WalletText.held(held));
         }
         throw new NodeRefusedException("this node can spend " + amounts
                 + (reserve > 0

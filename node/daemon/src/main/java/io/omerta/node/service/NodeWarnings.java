@@ -2,14 +2,14 @@ package io.omerta.node.service;
 
 import io.omerta.node.store.JournalException;
 import io.omerta.node.wallet.WalletText;
+import io.omerta.protocol.money.node.DisputedIncome;
 import io.omerta.protocol.money.node.MissingWitnesses;
-import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.node.MoneyWarnings;
+import io.omerta.protocol.money.node.OfflineReason;
 import io.omerta.protocol.peer.Peer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What the owner should act on although the node can take part in sessions. */
 final class NodeWarnings {
@@ -22,7 +22,15 @@ final class NodeWarnings {
         changedTerms(node)
                 .or(() -> missedSwitch(node))
                 .ifPresentOrElse(warnings::add, () -> warnings.addAll(differences(node)));
-        node.look(peer -> absentAnchors(peer, node)).ifPresent(warnings::add);
+        if (node.wrongClock().isEmpty()) { // else it is among the troubles
+            node.look(peer -> offline(peer, node)).ifPresent(warnings::add);
+        }
+        node.look(peer -> peer.money().map(DisputedIncome::of))
+                .flatMap(WalletText::dispute)
+                .ifPresent(warnings::add);
+        new NodeRekey(node).warning().ifPresent(warnings::add);
+        new NodeMembers(node).warning().ifPresent(warnings::add);
+        warnings.addAll(node.names().warnings());
         node.look(peer -> missingWitnesses(peer, node)).ifPresent(warnings::add);
         node.look(LedgerCapacity::of).warning().ifPresent(warnings::add);
         JournalCare.warning(node.journalBytes()).ifPresent(warnings::add);
@@ -59,22 +67,31 @@ final class NodeWarnings {
         }
     }
 
-    /** Names the anchors whose absence keeps the node from confirming payments. */
-    static Optional<String> absentAnchors(Peer peer, RunningNode node) {
-        return peer.money().filter(money -> !money.isAwake()).flatMap(money -> {
-            MoneyWarnings warnings = MoneyWarnings.of(money);
-            List<String> absent = Stream.concat(warnings.absentAnchors().stream(), warnings.departedAnchors().stream())
-                    .distinct()
-                    .filter(anchor -> !node.isConnected(anchor))
-                    .map(node.names()::text)
-                    .toList();
-            long connected = money.jurors().stream().filter(node::isConnected).count();
-            boolean isAboutToBeOnline = connected >= MoneySetup.COMPANIONS
-                    || (connected > 0 && warnings.absentAnchors().stream().allMatch(node::isConnected));
-            return absent.isEmpty() || isAboutToBeOnline
-                    ? Optional.empty()
-                    : Optional.of(WalletText.absentAnchors(absent, connected > 0));
-        });
+    /** The message about the clock, if that keeps the node offline. Strangers with wrong clocks cannot cause it on a node that is online. */
+    static Optional<String> wrongClock(Peer peer, RunningNode node) {
+        return peer.money()
+                .filter(money -> !money.isAwake())
+                .flatMap(money -> money.whyOffline().equals(Optional.of(OfflineReason.CLOCK))
+                        ? Optional.of(WrongClock.text(node.clockOffsetNanos()))
+                        : node.wrongClock());
+    }
+
+    /** Why the node confirms no payments, unless that is about to end by itself or it has never met anybody. */
+    static Optional<String> offline(Peer peer, RunningNode node) {
+        return wrongClock(peer, node).or(() -> peer.money()
+                .filter(money -> !money.isAwake()
+                        && !money.isOnlineWith(node.connected())
+                        && !money.jurors().isEmpty())
+                .map(money -> WalletText.offline(
+                        MoneyWarnings.of(money).absentAnchors().stream()
+                                .map(node.names()::text)
+                                .toList(),
+                        peer.members()
+                                .steward()
+                                .map(steward -> steward.equals(node.peerId())
+                                        ? "this node"
+                                        : "the steward " + node.names().text(steward))
+                                .orElse("a steward, which \"omerta node rekey\" appoints"))));
     }
 
     static Optional<String> missingWitnesses(Peer peer, RunningNode node) {

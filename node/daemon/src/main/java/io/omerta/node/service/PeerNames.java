@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import io.omerta.node.config.PeerName;
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.wire.PeerId;
@@ -12,22 +13,55 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** What the owner of a node calls its peers: a file with a short id and a name in each line. For use by several threads. */
+/**
+ * What the owner of a node calls its peers. A name that a second identity claims is ambiguous until the owner decides: the claimant may
+ * be an impostor, or the same person after its computer was stolen. For use by several threads.
+ *
+ * <p>The file has the lines {@code ID NAME}, {@code claimed ID NAME} and {@code rejected ID NAME}, with short ids.
+ */
 public final class PeerNames {
     /** Beyond so many names no suggestion is taken, since identities cost nothing. */
     private static final int NAMES_MAX = 4_096;
 
+    /** For each name, so that a flood of claims cannot hide one to another name. */
+    private static final int CONTENDERS_MAX = 4;
+
+    private static final int WARNINGS_MAX = 3;
+
+    /** What an identity has to do with a name. */
+    private enum Kind {
+        HELD(""),
+        CLAIMED("claimed "),
+        REJECTED("rejected ");
+
+        private final String prefix;
+
+        Kind(String prefix) {
+            this.prefix = prefix;
+        }
+    }
+
+    private record Line(Kind kind, String id, String name) {}
+
     private final Path file;
-    private final Map<String, String> names = new TreeMap<>();
+    private Map<String, Line> lines = new TreeMap<>();
 
     PeerNames(Path file) throws IOException {
         this.file = file;
         if (Files.exists(file)) {
-            for (String line : Files.readAllLines(file)) {
-                String[] parts = line.strip().split("\\s+", 2);
+            Files.readAllLines(file)
+                    .forEach(line -> read(line.replace("\uFEFF", "").strip()));
+        }
+    }
+
+    private void read(String text) {
+        for (Kind kind : Kind.values()) {
+            if (text.startsWith(kind.prefix)) {
+                String[] parts = text.substring(kind.prefix.length()).split("\\s+", 2);
                 if (parts.length == 2 && ShortPeerId.isWellFormed(parts[0])) {
-                    names.put(parts[0], parts[1]);
+                    lines.put(parts[0], new Line(kind, parts[0], parts[1]));
                 }
             }
         }
@@ -35,7 +69,8 @@ public final class PeerNames {
 
     /** The name of a peer, or an empty text. */
     synchronized String of(PeerId peer) {
-        return names.getOrDefault(ShortPeerId.of(peer).hex(), "");
+        Line line = lines.get(ShortPeerId.of(peer).hex());
+        return line != null && line.kind == Kind.HELD ? line.name : "";
     }
 
     /** The short id of a peer, and its name if it has one. */
@@ -48,53 +83,131 @@ public final class PeerNames {
         return text(PeerId.of(HexFormat.of().parseHex(keyHex)));
     }
 
-    /** The short id of the peer that has a name. */
+    /**
+     * The short id of the peer that a command means by a name.
+     *
+     * @throws NodeRefusedException if several identities claim it
+     */
     public synchronized Optional<String> idOf(String name) {
-        return names.entrySet().stream()
-                .filter(each -> each.getValue().equals(name))
-                .map(Map.Entry::getKey)
+        ambiguity(name).ifPresent(why -> {
+            throw new NodeRefusedException(why);
+        });
+        return holderOf(name);
+    }
+
+    /** The short id of the peer that has a name, whoever else claims it: a stranger must not revoke what the configuration grants. */
+    synchronized Optional<String> holderOf(String name) {
+        return all(Kind.HELD)
+                .filter(line -> line.name.equals(name))
+                .map(Line::id)
                 .findFirst();
     }
 
+    private Stream<Line> all(Kind kind) {
+        return lines.values().stream().filter(line -> line.kind == kind);
+    }
+
+    private List<String> ids(Kind kind, String name) {
+        return all(kind)
+                .filter(line -> line.name.equalsIgnoreCase(name))
+                .map(Line::id)
+                .toList();
+    }
+
+    /** The short ids of those that have a name, then of those that claim it. Only the owner can tell peers apart by letter case. */
+    synchronized List<String> contenders(String name) {
+        List<String> claimants = ids(Kind.CLAIMED, name);
+        return claimants.isEmpty()
+                ? all(Kind.HELD)
+                        .filter(line -> line.name.equals(name))
+                        .map(Line::id)
+                        .toList()
+                : Stream.concat(ids(Kind.HELD, name).stream(), claimants.stream())
+                        .toList();
+    }
+
+    /** Why no command takes a name, if several identities claim it. */
+    synchronized Optional<String> ambiguity(String name) {
+        List<String> ids = contenders(name);
+        if (ids.size() < 2) {
+            return Optional.empty();
+        }
+        return Optional.of("several identities claim the name \"" + name + "\": " + ids.get(0)
+                + (ids(Kind.HELD, name).size() == 1 ? " (had it first), " : ", ")
+                + String.join(", ", ids.subList(1, ids.size()))
+                + ". Ask its owner for the short id in \"omerta node status\", then run \"omerta node name ID=" + name
+                + "\"");
+    }
+
+    /** For {@code status}. */
+    synchronized List<String> warnings() {
+        return all(Kind.CLAIMED)
+                .map(Line::name)
+                .distinct()
+                .flatMap(name -> ambiguity(name).stream())
+                .limit(WARNINGS_MAX)
+                .toList();
+    }
+
     /**
-     * Gives a peer a name, or takes it away if that is empty.
+     * Gives a peer a name, or takes it away if that is empty. The other identities that claim the name are rejected.
      *
-     * @throws NodeRefusedException if it is no name, or another peer has it
+     * @param id the peer's short id
+     * @throws NodeRefusedException if it is no name, or another peer has it without dispute
      */
-    synchronized void put(PeerId peer, String name) {
-        String id = ShortPeerId.of(peer).hex();
+    synchronized void put(String id, String name) {
         if (!name.isEmpty() && !PeerName.isValid(name)) {
             throw new NodeRefusedException(
                     "a name has up to 40 letters, digits, dots and dashes, but was \"" + name + "\"");
         }
-        if (names.entrySet().stream()
-                .anyMatch(other ->
-                        other.getValue().equals(name) && !other.getKey().equals(id))) {
+        List<String> contenders = contenders(name);
+        if (holderOf(name).filter(holder -> !holder.equals(id)).isPresent()
+                && contenders.size() == 1
+                && !ids(Kind.REJECTED, name).contains(id)) {
             throw new NodeRefusedException("another peer is called \"" + name + "\" already");
         }
+        Map<String, Line> next = new TreeMap<>(lines);
+        contenders.forEach(other -> next.put(other, new Line(Kind.REJECTED, other, name)));
         if (name.isEmpty()) {
-            names.remove(id);
+            next.remove(id);
         } else {
-            names.put(id, name);
+            next.put(id, new Line(Kind.HELD, id, name));
         }
+        save(next);
+    }
+
+    /** Takes a peer's name for itself, and returns true. If another has or claims it in any letter case, records the claim instead. */
+    synchronized boolean adopt(PeerId peer, String name) {
+        String id = ShortPeerId.of(peer).hex();
+        if (!of(peer).isEmpty() || ids(Kind.REJECTED, name).contains(id)) {
+            return false;
+        }
+        long others = Stream.concat(ids(Kind.HELD, name).stream(), ids(Kind.CLAIMED, name).stream())
+                .filter(other -> !other.equals(id))
+                .count();
+        Line line = new Line(others == 0 ? Kind.HELD : Kind.CLAIMED, id, name);
+        boolean hasRoom = others == 0 ? all(Kind.HELD).count() < NAMES_MAX : others < CONTENDERS_MAX;
+        if (hasRoom && !line.equals(lines.get(id))) {
+            Map<String, Line> next = new TreeMap<>(lines);
+            next.put(id, line);
+            if (others > 0) {
+                lines = next; // the name is ambiguous even if the disk is full
+            }
+            save(next);
+        }
+        return hasRoom && others == 0;
+    }
+
+    private void save(Map<String, Line> next) {
         try {
-            List<String> lines = names.entrySet().stream()
-                    .map(each -> each.getKey() + " " + each.getValue())
-                    .toList();
-            Files.write(file, lines);
+            DurableFile.write(
+                    file,
+                    next.values().stream()
+                            .map(line -> line.kind.prefix + line.id + " " + line.name)
+                            .toList());
         } catch (IOException e) {
             throw new NodeRefusedException(file + ": cannot be written: " + FileTrouble.reason(e), e);
         }
-    }
-
-    /** Takes a peer's name for itself, unless it has a name or another peer has this one in any letter case. */
-    synchronized boolean adopt(PeerId peer, String name) {
-        boolean isFree = of(peer).isEmpty()
-                && names.size() < NAMES_MAX
-                && names.values().stream().noneMatch(name::equalsIgnoreCase);
-        if (isFree) {
-            put(peer, name);
-        }
-        return isFree;
+        lines = next;
     }
 }

@@ -7,6 +7,7 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.platform.SystemSensors;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.api.RentalServices;
 import io.omerta.node.rent.offer.HourlyPrice;
 import io.omerta.node.rent.offer.OfferTerms;
@@ -55,11 +56,19 @@ final class Providing {
                 neighbours::connected,
                 log::warn,
                 now.get(ConfigKey.MACHINES_ARCHITECTURE),
-                names::idOf);
+                this::providerCalled);
+    }
+
+    private Optional<String> providerCalled(String name) {
+        try {
+            return names.idOf(name);
+        } catch (NodeRefusedException ambiguous) {
+            throw new RentException(String.valueOf(ambiguous.getMessage()), ambiguous);
+        }
     }
 
     private OfferTerms offered() {
-        OfferTerms terms = RentingSettings.offered(config.get(), names::idOf)
+        OfferTerms terms = RentingSettings.offered(config.get(), names::holderOf)
                 .during(rules.at(Instant.EPOCH.plusNanos(clock.wallNanos()).atZone(ZoneId.systemDefault())));
         return isDraining || pause.isOn() ? terms.withdrawn() : terms;
     }

@@ -138,6 +138,7 @@ public final class RunningNode implements AutoCloseable {
                     () -> acting.complete(null),
                     ended::end));
             NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
+            new NodeMembers(this).follow();
             this.succession = new Succession(beganMillis, beginning.patience().copyMillis());
             this.gate = peer.connect(listener -> new ReturnGate<>(gateSetup(self), listener, this::openMesh));
             this.mesh = gate.link();
@@ -273,17 +274,27 @@ public final class RunningNode implements AutoCloseable {
         if (closed || ended.isDone()) {
             troubles.add("it is stopping");
         }
-        troubles.addAll(neighbours.troubles());
+        Optional<String> wrongClock = wrongClock();
+        if (!neighbours.areThere()) {
+            troubles.add("no peer is connected");
+        }
+        wrongClock.ifPresent(troubles::add);
         if (neighbours.areThere()) {
             // A neighbour that has just come is about to be asked.
             peer.listening()
                     .map(state -> state == ChainRecovery.State.ALONE ? ChainRecovery.State.ASKING : state)
                     .or(() -> gate.isAway() ? Optional.of(ChainRecovery.State.ASKING) : Optional.empty())
+                    .filter(state -> state != ChainRecovery.State.CLOCK_IN_DOUBT || wrongClock.isEmpty())
                     .ifPresent(state -> troubles.add(state.meaning()));
         }
         clocks.trouble().ifPresent(troubles::add);
         troubles.addAll(office.troubles());
         return troubles;
+    }
+
+    /** What to tell the owner if the neighbours ignore this node because of its clock. */
+    Optional<String> wrongClock() {
+        return neighbours.haveOtherClocks() ? Optional.of(WrongClock.text(clocks.offsetNanos())) : Optional.empty();
     }
 
     public PeerId peerId() {
@@ -331,6 +342,10 @@ public final class RunningNode implements AutoCloseable {
     /** By how much most neighbours' clocks are ahead of the computer's, if it is known. */
     OptionalLong clockOffsetNanos() {
         return clocks.offsetNanos();
+    }
+
+    List<PeerId> connected() {
+        return neighbours.connected();
     }
 
     boolean isConnected(PeerId other) {

@@ -1,6 +1,7 @@
 package io.omerta.node.wallet;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.node.DisputedIncome;
 import io.omerta.protocol.money.node.UnsignedLock;
 import io.omerta.protocol.money.node.Wallet;
 import java.math.BigDecimal;
@@ -8,8 +9,10 @@ import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Why a payment is what it is, in words. */
 public final class WalletText {
@@ -74,13 +77,9 @@ public final class WalletText {
                 : seconds / 3_600 + " h " + seconds / 60 % 60 + " min";
     }
 
-    /** Why nothing begins to count, depending on whether enough of those whom the node trusts are connected. */
-    public static String asleep(boolean areThere) {
-        return areThere
-                ? "incoming payments are not confirmed here yet: that starts a minute or two after trusted"
-                        + " peers connect, if the clocks differ by less than a minute"
-                : "too few trusted peers are connected, so incoming payments are not confirmed here yet: it"
-                        + " takes three, or all anchors; replace absent ones with \"omerta node trust\"";
+    /** Why a node that needs nothing from its owner confirms no payments yet. */
+    public static String notOnlineYet() {
+        return "incoming payments are not confirmed here yet: that starts a minute or two after a trusted or listed peer connects";
     }
 
     /** When an unclosed lock of this node releases what nobody has claimed; empty for any other payment. */
@@ -91,17 +90,48 @@ public final class WalletText {
                 : "";
     }
 
-    /** Why a node whose anchors are offline confirms nothing, and what its owner can do. */
-    public static String absentAnchors(List<String> anchors, boolean hasTrustedPeer) {
-        return "this node confirms no payments while "
-                + (anchors.size() == 1
-                        ? "its anchor " + anchors.get(0) + " is"
-                        : "its anchors " + String.join(", ", anchors) + " are")
-                + " offline. "
-                + (hasTrustedPeer
-                        ? "It stops waiting after 24 hours online"
-                        : "No other trusted peer is connected: name one with \"omerta node trust PEER=20\"")
-                + "; \"omerta node trust PEER=0\" drops an anchor that has left for good";
+    /**
+     * Why a node without a known neighbour confirms nothing, and what its owner can do.
+     *
+     * @param anchors those that are offline
+     * @param steward where members are admitted
+     */
+    public static String offline(List<String> anchors, String steward) {
+        String absent = anchors.size() == 1
+                ? "its anchor " + anchors.get(0) + " is"
+                : "its anchors " + String.join(", ", anchors) + " are";
+        return "this node confirms no payments, because no trusted or listed peer is connected"
+                + (anchors.isEmpty() ? "" : " (" + absent + " offline)")
+                + ". For a member that you know and that is online, run \"omerta node trust PEER=20\" here, or \"omerta node admit PEER\" on "
+                + steward;
+    }
+
+    /** What disputed income means for its owner; empty if nothing is held back or missing. */
+    public static Optional<String> dispute(DisputedIncome income) {
+        List<String> steps = new ArrayList<>();
+        if (income.heldMicros() > 0) {
+            steps.add(held(income.heldMicros()));
+        }
+        if (income.shortfallMicros() > 0) {
+            steps.add("This node has spent " + Amount.text(income.shortfallMicros())
+                    + " credits of it, so those peers confirm none of its later payments. Ask any member to pay it that much"
+                    + (income.deadlineSeconds().isPresent()
+                            ? " well before "
+                                    + Instant.ofEpochSecond(
+                                            income.deadlineSeconds().getAsLong()) + ", or its payees stay unpaid there"
+                            : ""));
+        }
+        return steps.isEmpty()
+                ? Optional.empty()
+                : Optional.of("income of " + Amount.text(income.micros())
+                        + " credits is disputed: its payer spent it twice, and trusted peers confirm the other payment. "
+                        + String.join(". ", steps));
+    }
+
+    /** How to spend disputed income, and at what risk. */
+    public static String held(long micros) {
+        return Amount.text(micros)
+                + " disputed credits are held back; \"omerta node wallet --spend-disputed\" frees them, but some members will not confirm what they pay for";
     }
 
     /** Why a node signs no lock, and until when. */
@@ -114,6 +144,9 @@ public final class WalletText {
     public static String why(Wallet.Trusted peer) {
         if (peer.isLiar()) {
             return "proved a liar";
+        }
+        if (peer.lostMicros() > 0) {
+            return Amount.text(peer.lostMicros()) + " credits were never confirmed; \"omerta node trust\" clears that";
         }
         return peer.isAnchor() ? "anchor: introduced by the network, or set" : "dealt with";
     }

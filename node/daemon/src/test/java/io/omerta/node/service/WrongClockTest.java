@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import static io.omerta.node.host.SetClock.ahead;
 import static io.omerta.node.service.TestNodes.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.config.ConfigKey;
@@ -165,6 +166,16 @@ class WrongClockTest {
         assertTrue(decisions.tryAcquire(3, 1, TimeUnit.MINUTES), "it no longer checks its clock");
         assertEquals(
                 Optional.of(ChainRecovery.State.CLOCK_IN_DOUBT), node.peer().listening());
+        assertEquals(1, node.troubles().size(), node.troubles()::toString);
+        String message = node.troubles().get(0);
+        assertTrue(
+                message.contains("it is " + TIME_ZONE.toHours() + " h 0 min ahead. Set the computer's time"), message);
+        assertEquals(List.of(), NodeWarnings.of(node));
+        assertEquals(
+                "this node signs nothing yet: " + message,
+                assertThrows(NodeRefusedException.class, new NodeMoney(node)::requireActing)
+                        .getMessage());
+
         clock.move(TIME_ZONE.negated());
         await(() -> node.troubles().isEmpty());
         assertEquals(Duration.ZERO, write(node));

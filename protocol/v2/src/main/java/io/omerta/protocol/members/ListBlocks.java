@@ -1,6 +1,5 @@
 package io.omerta.protocol.members;
 
-import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.wire.Struct;
@@ -21,16 +20,12 @@ final class ListBlocks {
 
     /** The last number that a chain records under an appointment, or 0. */
     static long lastNumber(Chain chain, Appointment appointment) {
-        for (long height = chain.height(); height >= chain.firstHeight(); height--) {
-            Block block = chain.blockAt(height);
-            if (block != null
-                    && block.type().equals(SHAPE.name())
-                    && Objects.equals(
-                            new Text(appointment.keyId()), block.body().get("key_id"))
-                    && block.body().get("number") instanceof Value.Int number) {
-                return number.value();
-            }
-        }
-        return 0;
+        return chain.history()
+                .filter(block -> block.type().equals(SHAPE.name())
+                        && Objects.equals(
+                                new Text(appointment.keyId()), block.body().get("key_id")))
+                .mapToLong(block -> block.body().get("number") instanceof Value.Int number ? number.value() : 0)
+                .max()
+                .orElse(0);
     }
 }

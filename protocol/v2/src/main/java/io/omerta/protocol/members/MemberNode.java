@@ -37,8 +37,14 @@ public final class MemberNode {
 
         boolean hasAnswered;
         boolean owesList;
-        long askedTick = -1;
         int listsSent;
+
+        /** When it was last asked, or else joined: reconnecting does not jump the queue. */
+        long askedTick;
+
+        Link(long tick) {
+            askedTick = tick;
+        }
     }
 
     private final NodeIdentity identity;
@@ -77,7 +83,7 @@ public final class MemberNode {
 
     /** A link has negotiated member lists, perhaps anew because the neighbour has restarted. */
     public void join(PeerId neighbour, MemberEffects effects) {
-        Link link = links.computeIfAbsent(neighbour, peer -> new Link());
+        Link link = links.computeIfAbsent(neighbour, peer -> new Link(ticks));
         link.hasAnswered = state.appointment == null;
         offer(neighbour, link, effects);
     }

@@ -7,7 +7,6 @@ import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneyWarnings;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Names the witnesses and anchors whose absence keeps this node from renting. Each text is empty if there are none. */
 final class AbsentPeers {
@@ -21,15 +20,12 @@ final class AbsentPeers {
     }
 
     static String anchors(MoneyNode node) {
-        MoneyWarnings warnings = MoneyWarnings.of(node);
-        List<PeerId> absent = Stream.concat(warnings.absentAnchors().stream(), warnings.departedAnchors().stream())
-                .distinct()
-                .toList();
+        List<PeerId> absent = MoneyWarnings.of(node).absentAnchors();
         return node.isAwake() || absent.isEmpty()
                 ? ""
-                : "This node confirms no payments while these anchors are not connected: "
+                : "This node confirms no payments now, and these anchors are not connected: "
                         + String.join(", ", names(absent))
-                        + ". If they stay away, name another peer with \"omerta node trust\"";
+                        + ". One trusted or listed peer is enough; \"omerta node status\" shows the next step";
     }
 
     private static List<String> names(List<PeerId> peers) {

@@ -1,0 +1,190 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.RestoredAccount;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The member list as the owner of a node sees and changes it. */
+final class NodeMembers {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final int NAMED_MAX = 8;
+
+    private static final String NO_STEWARD =
+            "this node follows no steward; \"omerta node rekey\" appoints one, and \"omerta node rekey INVITE\" takes an invite's";
+    private static final String CONFLICT =
+            "the steward's key has signed two member lists with one number, after a restore or a theft, so the list no longer changes; appoint a steward with \"omerta node rekey\"";
+    private static final String UPGRADE =
+            "the member list names another steward or network key, which this program cannot follow; upgrade it";
+
+    private final RunningNode node;
+
+    NodeMembers(RunningNode node) {
+        this.node = node;
+    }
+
+    /** Makes the peer follow the steward that the folder names. */
+    void follow() {
+        Optional<Appointment> named = new StewardFile(node.folder()).read();
+        // While the peer listens, an earlier command may still be waiting.
+        if (node.peer().isMetered()
+                && (node.peer().listening().isPresent()
+                        || !named.equals(membership().appointment()))) {
+            command(new MemberCommand.Follow(named.orElse(null)));
+        }
+    }
+
+    void command(MemberCommand command) {
+        if (!node.peer().command(command.toInput())) {
+            throw new NodeRefusedException(NodeMoney.BUSY);
+        }
+    }
+
+    Membership membership() {
+        return node.look(Peer::members);
+    }
+
+    private boolean isSteward(Membership list) {
+        return list.steward().equals(Optional.of(node.peerId()));
+    }
+
+    /** Admits peers to this node's reserve or removes them, and changes the member list likewise if it can. */
+    ObjectNode admit(List<PeerId> peers, boolean undo) {
+        NodeMoney money = new NodeMoney(node);
+        money.terms();
+        money.requireActing();
+        Membership before = membership();
+        Optional<String> obstacle = obstacle(before);
+        List<PeerId> onChain = node.community().steward().admitted();
+        ObjectNode answer = JSON.createObjectNode();
+        List<PeerId> done = new ArrayList<>();
+        try {
+            for (PeerId peer : peers) {
+                // A restored chain may lack the admission of a listed member.
+                if (!undo || onChain.contains(peer) || !isSteward(before) || !before.isListed(peer)) {
+                    answer = new NodeSupply(node).admit(peer, undo);
+                }
+                done.add(peer);
+            }
+        } catch (NodeRefusedException e) {
+            throw done.isEmpty() ? e : new NodeRefusedException(e.getMessage() + ". Done only for " + names(done), e);
+        } finally {
+            if (obstacle.isEmpty()) {
+                command(undo ? new MemberCommand.Remove(done) : new MemberCommand.Admit(done));
+            }
+        }
+        return answer.put(undo ? "removed" : "admitted", names(done))
+                .put("members", node.community().steward().admitted().size())
+                .put(
+                        "member_list",
+                        obstacle.map(why -> "unchanged, because " + why).orElseGet(() -> summary(membership())));
+    }
+
+    /** Why this node cannot sign a list now. */
+    private Optional<String> obstacle(Membership list) {
+        if (!isSteward(list)) {
+            return Optional.of(list.steward()
+                    .map(steward -> "only the steward " + node.names().text(steward)
+                            + " signs it; ask its owner to run this command")
+                    .orElse(NO_STEWARD));
+        }
+        if (frozen(list).isEmpty()
+                && node.look(
+                        peer -> RestoredAccount.of(peer.money().orElseThrow()).isAsking())) {
+            return Optional.of(
+                    "this node was restored, and a peer that has not answered yet may hold a newer list. Repeat this command when all have answered, or after \"omerta node restore --confirm\"");
+        }
+        return frozen(list);
+    }
+
+    private static Optional<String> frozen(Membership list) {
+        return list.hasConflict() ? Optional.of(CONFLICT) : Optional.of(UPGRADE).filter(text -> list.needsUpgrade());
+    }
+
+    /** Adds the steward and a summary of the list to an answer. */
+    ObjectNode describe(ObjectNode answer) {
+        Membership list = membership();
+        return answer.put(
+                        "steward",
+                        list.steward()
+                                .map(steward -> isSteward(list)
+                                        ? "this node"
+                                        : node.names().text(steward))
+                                .orElse("none"))
+                .put("member_list", summary(list))
+                .put("listed", list.isListed(node.peerId()));
+    }
+
+    private String summary(Membership list) {
+        return list.steward().isEmpty() ? "none" : "number " + list.number() + " with " + names(list.listed());
+    }
+
+    /** All listed identities, and then the unlisted ones that the node knows of. */
+    ObjectNode table() {
+        Membership list = membership();
+        ObjectNode answer = describe(JSON.createObjectNode());
+        if (list.steward().isEmpty()) {
+            answer.put("note", NO_STEWARD);
+        }
+        ArrayNode rows = answer.putArray("members");
+        Stream.of(list.listed().stream(), Stream.of(node.peerId()), new PeerLookup(node).known())
+                .flatMap(peers -> peers)
+                .distinct()
+                .forEach(peer -> rows.addObject()
+                        .put("short_id", ShortPeerId.of(peer).hex())
+                        .put("name", node.names().of(peer))
+                        .put("listed", list.isListed(peer))
+                        .put("connected", peer.equals(node.peerId()) || node.isConnected(peer)));
+        return answer;
+    }
+
+    /** For {@code status}. */
+    Optional<String> warning() {
+        Membership list = membership();
+        return frozen(list).or(() -> otherSteward(list)).or(() -> unlisted(list));
+    }
+
+    /** Anybody can claim a steward, so only trusted neighbours are reported. */
+    private Optional<String> otherSteward(Membership list) {
+        List<PeerId> others = node.look(peer -> peer.money().map(MoneyNode::jurors).orElse(List.of()).stream()
+                .filter(juror -> peer.memberNode()
+                        .flatMap(members -> members.appointmentOf(juror))
+                        .filter(theirs -> !Optional.of(theirs).equals(list.appointment()))
+                        .isPresent())
+                .toList());
+        return others.isEmpty() || node.folder().networkKeys().areChanging()
+                ? Optional.empty()
+                : Optional.of("trusted peers follow a member list that this node does not: " + names(others)
+                        + ". To follow it too, run \"omerta node rekey INVITE\" with a new invite from one of them");
+    }
+
+    private Optional<String> unlisted(Membership list) {
+        if (!isSteward(list) || node.peer().listening().isPresent()) {
+            return Optional.empty();
+        }
+        List<PeerId> missing = node.community().steward().admitted().stream()
+                .filter(peer -> !list.isListed(peer))
+                .toList();
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("admitted here but not on the member list: " + names(missing)
+                        + "; run \"omerta node admit\" for them again, or with --undo");
+    }
+
+    String names(List<PeerId> peers) {
+        return peers.stream().limit(NAMED_MAX).map(node.names()::text).collect(Collectors.joining(", "))
+                + (peers.size() > NAMED_MAX ? " and " + (peers.size() - NAMED_MAX) + " more" : "");
+    }
+}

@@ -1,0 +1,111 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.identity.Invite;
+import io.omerta.node.identity.InviteLink;
+import io.omerta.node.identity.NetworkKey;
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.wire.PeerId;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Changes the network key. The member that creates a key becomes the steward, and the others accept that with its invite. */
+final class NodeRekey {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final RunningNode node;
+    private final NetworkKeys keys;
+    private final StewardFile steward;
+    private final NodeMembers members;
+
+    NodeRekey(RunningNode node) {
+        this.node = node;
+        this.keys = node.folder().networkKeys();
+        this.steward = new StewardFile(node.folder());
+        this.members = new NodeMembers(node);
+    }
+
+    /** @param key nothing for a new key, an invite that holds it, or "done" to forget the former one */
+    ObjectNode rekey(String key) {
+        ObjectNode details = JSON.createObjectNode();
+        if (key.equals("done")) {
+            keys.forget();
+            node.takeKeys();
+            details.put(
+                    "next",
+                    "do this on every member; a node with only the old key is excluded within three minutes of the last one");
+        } else if (key.isEmpty()) {
+            create(details);
+        } else {
+            take(InviteLink.parse(key, Instant.now()), details);
+        }
+        if (keys.areChanging()) {
+            details.put(
+                    "next",
+                    "send an invite to each member that stays, for \"omerta node rekey INVITE\"; then each runs \"omerta node rekey done\"");
+        }
+        return JSON.createObjectNode()
+                .put("network", node.folder().network().networkId())
+                .setAll(details);
+    }
+
+    /** The former list may be a thief's, so the new one has only those whom this node's owner has admitted. */
+    private void create(ObjectNode details) {
+        List<PeerId> admitted = node.community().steward().admitted();
+        String dropped = members.membership().listed().stream()
+                .filter(peer -> !admitted.contains(peer) && !peer.equals(node.peerId()))
+                .map(node.names()::text)
+                .collect(Collectors.joining(", "));
+        byte[] secret = new byte[NetworkKey.BYTES];
+        new SecureRandom().nextBytes(secret);
+        NetworkKey key = new NetworkKey(secret);
+        keys.change(key);
+        node.takeKeys();
+        if (!node.peer().isMetered()) {
+            return;
+        }
+        steward.appoint(node.peerId(), key);
+        members.follow();
+        members.command(new MemberCommand.Admit(admitted));
+        details.put("steward", "this node");
+        if (!admitted.isEmpty()) {
+            details.put(
+                    "admitted",
+                    members.names(admitted) + "; \"omerta node admit --undo PEER\" removes one that leaves");
+        }
+        if (!dropped.isEmpty()) {
+            details.put("no_longer_listed", dropped + "; \"omerta node admit PEER...\" lists those that stay");
+        }
+    }
+
+    /** A node that got the key through an older program takes only the steward. */
+    private void take(Invite invite, ObjectNode details) {
+        Optional<Appointment> named = StewardFile.namedBy(invite);
+        boolean hasKey = invite.key().networkId().equals(node.folder().network().networkId());
+        if (!hasKey || named.isEmpty() || named.equals(steward.read())) {
+            keys.change(invite.key());
+            node.takeKeys();
+        }
+        // Without a new steward the former one is dropped too: it may be the member that is being excluded.
+        steward.write(named.orElse(null));
+        members.follow();
+        details.put(
+                "steward",
+                named.map(appointment -> node.names().text(appointment.steward()))
+                        .orElse(
+                                "none, because the invite names none; if the network has one, repeat this with an invite from it"));
+    }
+
+    /** For {@code status}. */
+    Optional<String> warning() {
+        return keys.areChanging()
+                ? Optional.of(
+                        "the former network key still works here, so an excluded member can connect and trade through this node; run \"omerta node rekey done\" once all that stay have the new key")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,58 @@
+package io.omerta.node.service;
+
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Finds the peer that the owner means by an id, long or short, or by a name. */
+final class PeerLookup {
+    private final RunningNode node;
+
+    PeerLookup(RunningNode node) {
+        this.node = node;
+    }
+
+    /** All of whom the node has heard, perhaps with repetitions. */
+    Stream<PeerId> known() {
+        return Stream.of(
+                        node.members(),
+                        new NodeMoney(node).partners(),
+                        node.community().steward().admitted(),
+                        node.look(Peer::members).listed())
+                .flatMap(List::stream);
+    }
+
+    /** @throws NodeRefusedException if that is nobody, this node, or a name that several identities claim */
+    PeerId find(String text) {
+        String id = node.names().idOf(text).orElse(text).toLowerCase(Locale.ROOT);
+        if (has(node.peerId(), id)) {
+            throw new NodeRefusedException(text + " is this node itself; name another member");
+        }
+        return known().filter(peer -> has(peer, id))
+                .findFirst()
+                .orElseThrow(() -> new NodeRefusedException(
+                        "no peer \"" + text + "\" is known; \"omerta node peers\" lists the neighbours of this node"));
+    }
+
+    private static boolean has(PeerId peer, String id) {
+        return peer.toHex().equals(id) || ShortPeerId.of(peer).hex().equals(id);
+    }
+
+    /** Carries out {@code PEER=NAME}, and returns the peer's short id and name. A claimant need not be known otherwise. */
+    String rename(String text) {
+        int equals = text.indexOf('=');
+        if (equals < 0) {
+            throw new NodeRefusedException("a name is given by PEER=NAME, and taken away by PEER=");
+        }
+        String peer = text.substring(0, equals);
+        String name = text.substring(equals + 1);
+        String id = node.names().contenders(name).contains(peer)
+                ? peer
+                : ShortPeerId.of(find(peer)).hex();
+        node.names().put(id, name);
+        return (id + " " + name).strip();
+    }
+}

@@ -1,0 +1,93 @@
+package io.omerta.node.service;
+
+import io.omerta.node.file.DurableFile;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.identity.Invite;
+import io.omerta.node.identity.NetworkKey;
+import io.omerta.protocol.chain.Parsed;
+import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The file that names the steward whose member list a node follows: one line with its key and the network's id at the time. */
+public final class StewardFile {
+    private static final Pattern LINE = Pattern.compile("\\x{FEFF}?\\s*(\\p{XDigit}{64})\\s+(\\p{XDigit}{1,64})\\s*");
+
+    private final Path file;
+
+    public StewardFile(NodeFolder folder) {
+        this.file = folder.root().resolve("steward");
+    }
+
+    /**
+     * The steward that an invite names; none in invites of older programs.
+     *
+     * @throws NodeRefusedException if this program cannot read it
+     */
+    public static Optional<Appointment> namedBy(Invite invite) {
+        return invite.steward().map(encoded -> {
+            if (Appointment.CODEC.parse(encoded) instanceof Parsed.Read<Appointment> read
+                    && LINE.matcher(line(read.record())).matches()) {
+                return read.record();
+            }
+            throw new NodeRefusedException(
+                    "this program cannot read the steward in the invite; upgrade it, or ask for another invite");
+        });
+    }
+
+    /** The invite with this node's steward, if it has one. */
+    Invite addTo(Invite invite, Signer inviter) {
+        return read().map(appointment ->
+                        invite.withSteward(ByteString.of(Appointment.CODEC.encode(appointment)), inviter))
+                .orElse(invite);
+    }
+
+    /** @throws NodeRefusedException if the file is there and cannot be read */
+    Optional<Appointment> read() {
+        try {
+            Matcher line = LINE.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            if (!line.matches()) {
+                throw new NodeRefusedException(
+                        file + ": expected the steward's key and the network's id; copy this file from another member");
+            }
+            return Optional.of(new Appointment(PeerId.of(HexFormat.of().parseHex(line.group(1))), line.group(2)));
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new NodeRefusedException(file + ": cannot be read: " + FileTrouble.reason(e), e);
+        }
+    }
+
+    /** Names a steward under a network key. */
+    public void appoint(PeerId steward, NetworkKey key) {
+        write(new Appointment(steward, key.networkId()));
+    }
+
+    /** @param appointment null for none */
+    public void write(@Nullable Appointment appointment) {
+        try {
+            if (appointment != null) {
+                DurableFile.write(file, line(appointment));
+            } else if (Files.deleteIfExists(file)) {
+                DurableFile.syncFolderOf(file);
+            }
+        } catch (IOException e) {
+            throw new NodeRefusedException(file + ": cannot be written: " + FileTrouble.reason(e), e);
+        }
+    }
+
+    private static String line(Appointment appointment) {
+        return appointment.steward().toHex() + " " + appointment.keyId() + "\n";
+    }
+}

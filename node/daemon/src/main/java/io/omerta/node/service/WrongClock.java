@@ -1,0 +1,27 @@
+package io.omerta.node.service;
+
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/** The one message about a clock that differs from the neighbours', for {@code status}, {@code wallet} and refused commands. */
+final class WrongClock {
+    private WrongClock() {}
+
+    /** @param offsetNanos by how much the neighbours' clocks are ahead, if they have told */
+    static String text(OptionalLong offsetNanos) {
+        long seconds = Math.round(offsetNanos.orElse(0) / 1e9);
+        return "this node's clock differs from that of most neighbours"
+                + (Math.abs(seconds) < 60
+                        ? " by over a minute"
+                        : ": it is " + span(Math.abs(seconds)) + (seconds > 0 ? " behind" : " ahead"))
+                + ". Set the computer's time and time zone (on Linux, \"timedatectl set-ntp true\"); payments then resume by themselves. If it is right, the neighbours must set theirs";
+    }
+
+    private static String span(long seconds) {
+        Duration time = Duration.ofSeconds(seconds + 30);
+        if (time.toDays() >= 2) {
+            return time.toDays() + " days";
+        }
+        return time.toHours() > 0 ? time.toHours() + " h " + time.toMinutesPart() + " min" : seconds + " s";
+    }
+}

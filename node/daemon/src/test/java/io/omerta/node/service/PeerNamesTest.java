@@ -1,0 +1,86 @@
+package io.omerta.node.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.node.file.DurableFile;
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PeerNamesTest {
+    @TempDir
+    private Path folder;
+
+    /** Read anew each time, as after a restart. */
+    private PeerNames names() {
+        return new NodeFolder(folder).names();
+    }
+
+    private static PeerId peer(int number) {
+        return PeerId.of(ByteBuffer.allocate(PeerId.BYTES).putInt(number).array());
+    }
+
+    private static String id(int number) {
+        return ShortPeerId.of(peer(number)).hex();
+    }
+
+    @Test
+    void aSecondClaimMakesANameAmbiguousInAnyLetterCaseButRevokesNoGrant() {
+        assertTrue(names().adopt(peer(1), "lab"));
+        assertFalse(names().adopt(peer(2), "Lab"));
+        for (String name : List.of("lab", "Lab")) {
+            String why = assertThrows(NodeRefusedException.class, () -> names().idOf(name))
+                    .getMessage();
+            assertTrue(why.contains(id(1) + " (had it first), " + id(2)), why);
+        }
+        assertEquals(Optional.of(id(1)), names().holderOf("lab"));
+    }
+
+    @Test
+    void theOwnersDecisionOutlastsRepeatedClaimsAndCanBeCorrected() {
+        names().adopt(peer(1), "lab");
+        names().adopt(peer(2), "lab");
+        for (int chosen : List.of(2, 1)) {
+            names().put(id(chosen), "lab");
+            names().adopt(peer(3 - chosen), "lab");
+            assertEquals(Optional.of(id(chosen)), names().idOf("lab"));
+            assertEquals(List.of(), names().warnings());
+        }
+        assertThrows(NodeRefusedException.class, () -> names().put(id(3), "lab"));
+        names().adopt(peer(3), "lab");
+        assertEquals(1, names().warnings().size());
+        names().put(id(3), "attic");
+        assertEquals(Optional.of(id(1)), names().idOf("lab"));
+    }
+
+    @Test
+    void aFloodOfClaimsIsBoundedAndHidesNoOther() throws IOException {
+        for (int sybil = 10; sybil < 60; sybil++) {
+            names().adopt(peer(sybil), "attic");
+        }
+        names().adopt(peer(1), "lab");
+        names().adopt(peer(2), "lab");
+        assertEquals(2, names().warnings().size());
+        assertEquals(6, Files.readAllLines(folder.resolve("names")).size());
+    }
+
+    @Test
+    void aFailedWriteLosesNoName() throws IOException {
+        Files.writeString(folder.resolve("names"), "\uFEFF" + id(1) + "\tlab\r\n");
+        Files.createDirectories(folder.resolve("names" + DurableFile.DRAFT).resolve("obstacle"));
+        PeerNames running = names();
+        assertThrows(NodeRefusedException.class, () -> running.put(id(1), "attic"));
+        assertEquals("lab", running.of(peer(1)));
+        assertEquals("lab", names().of(peer(1)));
+    }
+}
