@@ -65,7 +65,7 @@ class FrameTest {
         assertNull(Frame.parse(new byte[0]));
         for (int tag = Byte.MIN_VALUE; tag <= Byte.MAX_VALUE; tag++) {
             Frame frame = Frame.parse(new byte[] {(byte) tag});
-            assertEquals(tag >= 1 && tag <= 4 || tag >= 7 && tag <= 9, frame != null, "tag " + tag);
+            assertEquals(tag >= 1 && tag <= 4 || tag >= 7 && tag <= 10, frame != null, "tag " + tag);
         }
     }
 

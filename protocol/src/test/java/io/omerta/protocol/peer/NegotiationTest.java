@@ -46,7 +46,7 @@ class NegotiationTest {
         mesh.delivery = new PeerMesh.Delivery() {
             @Override
             public void before(PeerNode to, int from, byte[] frame) {
-                offers[to.index] += from == 3 && Arrays.equals(frame, new byte[] {9, 1, 0, 0, 0, 3}) ? 1 : 0;
+                offers[to.index] += from == 3 && Arrays.equals(frame, new byte[] {9, 1, 0, 0, 0, 7}) ? 1 : 0;
             }
 
             @Override

@@ -166,8 +166,9 @@ final class NodeMembers {
                 .toList());
         return others.isEmpty() || node.folder().networkKeys().areChanging()
                 ? Optional.empty()
-                : Optional.of("trusted peers follow a member list that this node does not: " + names(others)
-                        + ". To follow it too, run \"omerta node rekey INVITE\" with a new invite from one of them");
+                : Optional.of(
+                        "trusted peers follow a steward's list that this node does not:  " + names(others)
+                                + ". If that is the steward whom the members have agreed on, run \"omerta node rekey INVITE\" with a new invite from it");
     }
 
     private Optional<String> unlisted(Membership list) {
