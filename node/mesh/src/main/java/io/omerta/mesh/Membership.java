@@ -1,5 +1,6 @@
 package io.omerta.mesh;
 
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.InvalidIdentityException;
@@ -12,7 +13,6 @@ import io.omerta.protocol.crypto.KeyPair;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
@@ -90,11 +90,9 @@ record Membership(Identity identity, NetworkKey network, List<BootstrapPeer> boo
     /** The addresses of the latest invite, one per line. */
     private static List<BootstrapPeer> bootstrap(Path file, @Nullable Invite invite) throws IOException {
         if (invite != null) {
-            Path next = file.resolveSibling("bootstrap.next");
-            Files.write(
-                    next,
+            DurableFile.write(
+                    file,
                     invite.bootstrap().stream().map(BootstrapPeer::toString).toList());
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         }
         try {
             return Files.exists(file)

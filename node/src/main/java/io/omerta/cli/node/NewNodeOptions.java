@@ -3,13 +3,13 @@ package io.omerta.cli.node;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.wallet.Amount;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Stack;
@@ -86,7 +86,7 @@ final class NewNodeOptions {
             return;
         }
         try {
-            Files.writeString(folder.config(), NodeConfig.template(settings));
+            DurableFile.write(folder.config(), NodeConfig.template(settings));
         } catch (IOException e) {
             throw new InvalidInputException(
                     "the node was created without --name and --share: " + FileTrouble.describe(e), e);

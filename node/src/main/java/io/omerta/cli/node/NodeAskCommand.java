@@ -66,6 +66,12 @@ final class NodeAskCommand implements Callable<Integer> {
                     .description("Withdraw the offer, and stop when the last hosted VM has ended.")
                     .build());
         }
+        if (question == NodeQuestion.WALLET) {
+            spec.addOption(CommandLine.Model.OptionSpec.builder("--spend-disputed")
+                    .description(
+                            "Allow the income that is disputed now to be spent. Some members will not confirm those payments.")
+                    .build());
+        }
         return commandLine;
     }
 
@@ -83,6 +89,9 @@ final class NodeAskCommand implements Callable<Integer> {
         }
         ObjectNode request = JSON.createObjectNode();
         request.put("command", question.name().toLowerCase(Locale.ROOT));
+        if (spec.commandLine().getParseResult().hasMatchedOption("--spend-disputed")) {
+            request.put("spend_disputed", true);
+        }
         if (!spec.positionalParameters().isEmpty()) {
             String argument = spec.positionalParameters().get(0).getValue();
             if (argument != null) {

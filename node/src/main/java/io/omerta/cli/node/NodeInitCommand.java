@@ -9,6 +9,7 @@ import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.service.NodeFolder;
+import io.omerta.node.service.StewardFile;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.steward.SupplyBlocks;
@@ -97,6 +98,7 @@ final class NodeInitCommand implements Callable<Integer> {
                         passphrase,
                         List.of(),
                         self -> {
+                            new StewardFile(node.folder()).appoint(self, new NetworkKey(network));
                             if (own > 0) {
                                 accounts.putIfAbsent(self, own);
                             }
@@ -113,6 +115,7 @@ final class NodeInitCommand implements Callable<Integer> {
                                 : "money: " + Amount.text(accounts.getOrDefault(made, 0L)) + " credits of "
                                         + Amount.text(all) + " in the network; \"omerta node pay\" gives others some");
         terminal.out().println("grace period: " + grace.text());
+        terminal.out().println("steward: this node; run \"omerta node admit PEER\" for each member that joins");
         offerReserve(reserved, accounts.getOrDefault(made, 0L));
         return CliExit.HELD.code();
     }

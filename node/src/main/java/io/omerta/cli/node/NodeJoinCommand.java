@@ -8,9 +8,12 @@ import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.service.AgreedTerms;
+import io.omerta.node.service.StewardFile;
+import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +42,11 @@ final class NodeJoinCommand implements Callable<Integer> {
         Invite read = InviteLink.parse(invite, Instant.now());
         NetworkTerms terms = AgreedTerms.of(read);
         Map<ConfigKey<?>, String> settings = first.settings(terminal);
-        PeerId made = node.folder().make(read.key(), node.newPassphrase(), read.bootstrap(), self -> terms);
+        Optional<Appointment> steward = StewardFile.namedBy(read);
+        PeerId made = node.folder().make(read.key(), node.newPassphrase(), read.bootstrap(), self -> {
+            steward.ifPresent(new StewardFile(node.folder())::write);
+            return terms;
+        });
         NodeInitCommand.tell(terminal, node.folder(), made);
         NewNodeOptions.write(settings, node.folder(), terminal);
         return CliExit.HELD.code();

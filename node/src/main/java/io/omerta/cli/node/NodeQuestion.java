@@ -4,6 +4,7 @@ package io.omerta.cli.node;
 enum NodeQuestion {
     STATUS("Show the status of a running node.", "", ""),
     PEERS("List the peers of a running node.", "", ""),
+    MEMBERS("Show the member list, and known peers that are not on it.", "", ""),
     NAT("Show the node's NAT type and its relays.", "", ""),
     RELAY("Show the traffic that the node relays for others.", "", ""),
     PING("Measure the round trip to a peer.", "peer", "id of the peer, long or short"),
@@ -11,7 +12,7 @@ enum NodeQuestion {
     CHAIN("Show the last blocks of a node's chain.", "blocks", "how many"),
     WALLET("Show the balance, debts, earnings and trust limits.", "", ""),
     TRUST(
-            "Set the trust limit for a member. Payments are confirmed only while three trusted members are reachable. A dishonest member can cost you its limit.",
+            "Set the trust limit for a member, and clear what it has left unpaid. One trusted or listed peer keeps this node online. A dishonest member can cost you its limit.",
             "peer",
             "PEER=AMOUNT, such as anna=20; PEER=0 trusts it no longer"),
     INVITE(
@@ -20,7 +21,7 @@ enum NodeQuestion {
             "host:port at which the node can be reached"),
     NAME("Give a peer a name to use in other commands.", "peer", "PEER=NAME; PEER= takes the name away"),
     REKEY(
-            "Rotate the network's key. Members that do not get the new key are excluded.",
+            "Rotate the network's key; the node that creates it becomes the steward. Members that do not get the new key are excluded.",
             "key",
             "nothing for a new key, an invite that has it, or \"done\" to forget the former one"),
     RELOAD("Reload the configuration of a running node.", "", ""),

@@ -1,5 +1,6 @@
 package io.omerta.node.identity;
 
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.KeyFile.Kind;
 import io.omerta.node.noise.StaticKey;
@@ -8,7 +9,6 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ public final class IdentityFolder {
         Path sealed = folder.resolve(IDENTITY + ".sealed");
         KeyFile.create(sealed, Kind.IDENTITY, KeyFile.read(file, Kind.IDENTITY, null), passphrase, random);
         try {
-            Files.move(sealed, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.rename(sealed, file);
         } catch (IOException e) {
             throw new InvalidIdentityException(file + ": cannot be written: " + FileTrouble.reason(e), e);
         }
