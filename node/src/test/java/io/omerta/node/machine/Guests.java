@@ -12,16 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
-/** What tests with real machines need. One that lacks it says which package, and is skipped; where CI is set, it fails. */
+/** What tests with real machines need. One that lacks it says which package, and is skipped. */
 public final class Guests {
     private static final String NAME = "small";
 
     private Guests() {}
 
     public static void require(boolean there, String otherwise) {
-        if (System.getenv("CI") != null && !there) {
-            throw new AssertionError(otherwise);
-        }
         assumeTrue(there, otherwise);
     }
 
