@@ -68,13 +68,15 @@ final class GuestTools {
                         (arguments, say) -> kill(arguments.text("handle"))),
                 new AgentTool(
                         "machine_read_file",
-                        "Reads a piece of a file on a VM, as \"text\" or, if it is not UTF-8, \"base64\". The answer has next_offset if more follows. Use machine_download for large files.",
+                        "Reads a file on a VM, as \"text\" or, if it is not UTF-8, \"base64\". Without offset and length it returns the whole file, up to 4 MiB; with either, a piece and next_offset if more follows. Use machine_download for large files.",
                         true,
                         file().optionalNumber("offset", 0, OFFSET_MAX, "First byte (default: 0).")
-                                .optionalNumber("length", 4, 4 << 20, "Most bytes to read (default: 40000)."),
-                        (arguments, say) -> work.read(
-                                running(arguments), arguments.text("path"), arguments.number("offset", 0), (int)
-                                        arguments.number("length", MachineWork.OUTPUT_BYTES_MAX))),
+                                .optionalNumber(
+                                        "length",
+                                        4,
+                                        MachineWork.FILE_BYTES_MAX,
+                                        "Most bytes to read (default with an offset: 40000)."),
+                        (arguments, say) -> read(arguments)),
                 new AgentTool(
                         "machine_write_file",
                         "Writes a file on a VM, and creates its parent folders.",
@@ -184,6 +186,15 @@ final class GuestTools {
         } catch (IllegalArgumentException e) {
             throw new ToolException("base64: " + e.getMessage());
         }
+    }
+
+    private String read(ToolArguments arguments) throws IOException {
+        String id = running(arguments);
+        String path = arguments.text("path");
+        return arguments.has("offset") || arguments.has("length")
+                ? work.read(id, path, arguments.number("offset", 0), (int)
+                        arguments.number("length", MachineWork.OUTPUT_BYTES_MAX))
+                : work.readWhole(id, path);
     }
 
     private String write(ToolArguments arguments) throws IOException, InterruptedException {

@@ -19,6 +19,8 @@ import java.util.OptionalInt;
 
 /** What an agent does on a machine: commands and files. */
 final class MachineWork {
+    static final int FILE_BYTES_MAX = 4 << 20;
+
     /** More would fill an agent's context. */
     static final int OUTPUT_BYTES_MAX = 40_000;
 
@@ -69,9 +71,23 @@ final class MachineWork {
                     + piece.totalBytes() + " bytes");
         }
         boolean hasMore = piece.content().remaining() == length && offset + length < piece.totalBytes();
+        return answer(piece, offset, hasMore);
+    }
+
+    private static String answer(GuestFiles.Piece piece, long offset, boolean hasMore) {
         byte[] bytes = bytes(piece, hasMore);
         ObjectNode answer = content(bytes).put("offset", offset).put("total_bytes", piece.totalBytes());
         return (hasMore ? answer.put("next_offset", offset + bytes.length) : answer).toPrettyString();
+    }
+
+    /** Refuses a file that is too large, since a caller that asked for all of it may not look for {@code next_offset}. */
+    String readWhole(String id, String path) throws IOException {
+        GuestFiles.Piece piece = new GuestFiles(machines, id).read(path, 0, FILE_BYTES_MAX);
+        if (piece.totalBytes() > FILE_BYTES_MAX) {
+            throw new ToolException(path + " has " + piece.totalBytes()
+                    + " bytes, and one answer holds 4 MiB; give offset and length, or use machine_download");
+        }
+        return answer(piece, 0, false);
     }
 
     /** If more follows, an incomplete UTF-8 character at the end is left for the next piece. */
