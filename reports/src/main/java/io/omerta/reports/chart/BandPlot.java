@@ -50,12 +50,13 @@ final class BandPlot {
         }
     }
 
-    void addLine(Polyline polyline, Color colour, BasicStroke stroke) {
+    void addLine(Polyline polyline, Color colour, BasicStroke stroke, boolean marked) {
         int index = lines.getSeriesCount();
         lines.addSeries(index, new double[][] {polyline.x(), polyline.y()});
         polylines.add(polyline);
         lineRenderer.setSeriesPaint(index, colour);
         lineRenderer.setSeriesStroke(index, stroke);
+        lineRenderer.setSeriesShapesVisible(index, marked);
     }
 
     XYPlot plot(ValueAxis x, ValueAxis y) {
@@ -97,7 +98,7 @@ final class BandPlot {
         }
     }
 
-    /** Draws a line as one path, and a dot for a point that no line reaches. */
+    /** Draws a line as one path, and a dot for a point that is marked or that no line reaches. */
     private static final class DotRenderer extends XYLineAndShapeRenderer {
         @Serial
         private static final long serialVersionUID = 1L;
@@ -135,7 +136,8 @@ final class BandPlot {
 
         @Override
         public boolean getItemShapeVisible(int series, int item) {
-            return polylines.get(series).isAlone(item);
+            return super.getItemShapeVisible(series, item)
+                    || polylines.get(series).isAlone(item);
         }
     }
 }

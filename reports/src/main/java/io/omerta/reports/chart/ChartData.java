@@ -86,6 +86,9 @@ public final class ChartData {
                     ChartStyle.css(series.dashed() ? ChartStyle.SOFT_INK : ChartStyle.colour(numbers[measured++])));
             json.writeBooleanField("dashed", series.dashed());
             json.writeBooleanField("points", line.isOfPoints());
+            if (LinesFigure.isMarked(chart, series)) {
+                json.writeBooleanField("marked", true);
+            }
             json.writeFieldName("x");
             json.writeStartArray();
             for (double x : line.x()) {

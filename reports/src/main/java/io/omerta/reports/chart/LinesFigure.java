@@ -13,7 +13,15 @@ import org.jfree.chart.axis.ValueAxis;
 final class LinesFigure {
     private static final float BAND_OPACITY = 0.2f;
 
+    /** More markers would hide the line. */
+    private static final int MARKERS_MAX = 40;
+
     private LinesFigure() {}
+
+    /** Markers show where a value was measured, since the line between two settings is only an interpolation. */
+    static boolean isMarked(Chart.Lines chart, Chart.Series series) {
+        return !chart.steps() && !series.dashed() && !VirtualTimes.isOver(chart) && series.x().length <= MARKERS_MAX;
+    }
 
     static Figure of(Chart.Lines chart, ChartContext context) {
         Curves curves = Curves.of(chart, context.extent());
@@ -36,14 +44,15 @@ final class LinesFigure {
                     ? ChartStyle.referenceStroke(references++)
                     : ChartStyle.lineStroke(numbers[measured++]);
             plot.addBand(polylines.get(i), colour, BAND_OPACITY);
-            plot.addLine(polylines.get(i), colour, stroke);
+            plot.addLine(polylines.get(i), colour, stroke, isMarked(chart, series));
             legend.add(ChartStyle.lineEntry(series.name(), colour, stroke));
         }
         x.endAt(curves.end());
         List<String> remarks = new ArrayList<>(curves.remarks());
         remarks.addAll(x.remarks());
         remarks.addAll(y.remarks());
-        ValueAxis xAxis = x.runningAxis(Figure.WIDTH * 0.8);
+        boolean marked = curves.series().stream().anyMatch(series -> isMarked(chart, series));
+        ValueAxis xAxis = marked ? x.positionAxis(Figure.WIDTH * 0.8) : x.runningAxis(Figure.WIDTH * 0.8);
         ValueAxis yAxis = y.positionAxis(Figure.HEIGHT * 0.7);
         return Figure.of(plot.plot(xAxis, yAxis), legend, remarks);
     }

@@ -43,7 +43,7 @@ final class StackedAreasFigure {
             Color colour = ChartStyle.colour(numbers[s]);
             Polyline layer = new Polyline(at, top, base, top).thinned(Figure.WIDTH, x);
             plot.addBand(layer, colour, OPACITY);
-            plot.addLine(layer, colour, ChartStyle.HAIRLINE);
+            plot.addLine(layer, colour, ChartStyle.HAIRLINE, false);
             legend.add(ChartStyle.areaEntry(chart.series().get(s), colour));
             base = top;
         }

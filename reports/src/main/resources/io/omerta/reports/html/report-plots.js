@@ -51,6 +51,11 @@ var plots = {
     return { xs, lines };
   },
 
+  /** The places of a line's own values among those interpolated for the other lines. */
+  measured(xs, ownXs, ys) {
+    return xs.map((_, i) => i).filter((i) => ys[i] !== null && ownXs.includes(xs[i]));
+  },
+
   /** The places of the values between two gaps, which no line reaches; null if there are none. */
   alone(ys) {
     const gap = (i) => ys[i] === null || ys[i] === undefined;
@@ -92,7 +97,7 @@ var plots = {
       // Areas are filled down to the one below, the lowest to the axis.
       const fill = data.kind === "areas" && i === 0 ? own.colour + "cc" : undefined;
       table.push(line.y);
-      series.push({ stroke: own.colour, width: data.kind === "areas" ? 0 : 2, dash: own.dashed ? [7, 5] : undefined, fill, show, points: { show: own.points === true, filter: () => (own.points ? null : plots.alone(line.y)), size: 7, fill: own.colour }, spanGaps: false, paths });
+      series.push({ stroke: own.colour, width: data.kind === "areas" ? 0 : 2, dash: own.dashed ? [7, 5] : undefined, fill, show, points: { show: own.points === true, filter: () => (own.points ? null : own.marked ? plots.measured(xs, own.x, line.y) : plots.alone(line.y)), size: 7, fill: own.colour }, spanGaps: false, paths });
       if (data.kind === "areas" && i > 0) bands.push({ series: [table.length - 1, table.length - 2], fill: own.colour + "cc" });
       if (line.low) {
         table.push(line.high, line.low);

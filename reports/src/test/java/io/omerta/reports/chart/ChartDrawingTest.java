@@ -152,7 +152,8 @@ final class ChartDrawingTest {
         String[] stretches = columns.strip().split(" +");
 
         assertEquals(2, stretches.length);
-        assertEquals(2, (double) stretches[0].length() / stretches[1].length(), 0.05);
+        int markerPixels = 12;
+        assertEquals(2, (double) (stretches[0].length() - markerPixels) / (stretches[1].length() - markerPixels), 0.05);
     }
 
     @Test

@@ -106,6 +106,11 @@ final class SweepSchema {
 
     private static final Key<String> KEY =
             Key.required("key", TextSchema.free("a dotted key", "workload.fanout"), "The setting that varies.");
+    private static final Key<String> LABEL = Key.optional(
+            "label",
+            TextSchema.free("text", "share of crashed nodes"),
+            "the key",
+            "What the titles, axes and legends of a sweep's charts call the setting.");
     private static final Key<List<Value>> VALUES = Key.optional(
             "values", new ListSchema<>("values", VALUE, 1, 1000), "from, to and steps", "The values that it takes.");
     private static final Key<Level> FROM = Key.optional(
@@ -131,7 +136,7 @@ final class SweepSchema {
             "Other settings that change together with it, each with as many values.");
 
     static final SchemaNode<Sweep.Axis> AXIS = ObjectSchema.of(
-                    "an axis", List.of(KEY, VALUES, FROM, TO, STEPS, SCALE, WITH), SweepSchema::axis)
+                    "an axis", List.of(KEY, LABEL, VALUES, FROM, TO, STEPS, SCALE, WITH), SweepSchema::axis)
             .checking(SweepSchema::check);
 
     private static final Key<List<Sweep.Axis>> AXES = Key.optional(
@@ -251,6 +256,7 @@ final class SweepSchema {
     }
 
     private static Sweep.Axis axis(Fields fields) {
+        String label = Objects.requireNonNullElse(fields.find(LABEL), fields.get(KEY));
         Map<String, List<String>> companions = new LinkedHashMap<>();
         Map<String, List<Value>> others = fields.find(WITH);
         if (others != null) {
@@ -263,7 +269,8 @@ final class SweepSchema {
                     fields.get(KEY),
                     values.stream().map(Value::text).toList(),
                     values.stream().allMatch(Value::number),
-                    companions);
+                    companions,
+                    label);
         }
         Levels ends = Objects.requireNonNull(LevelSchema.common(List.of(fields.get(FROM), fields.get(TO))));
         int steps = fields.get(STEPS).intValue();
@@ -272,7 +279,7 @@ final class SweepSchema {
             BigDecimal value = fields.find(SCALE) == Scale.LOG ? onLogScale(ends, i, steps) : evenly(ends, i, steps);
             between.add(text(value) + (ends.unit().isEmpty() ? "" : " " + ends.unit()));
         }
-        return new Sweep.Axis(fields.get(KEY), between, ends.unit().isEmpty(), companions);
+        return new Sweep.Axis(fields.get(KEY), between, ends.unit().isEmpty(), companions, label);
     }
 
     private static BigDecimal evenly(Levels ends, int i, int steps) {

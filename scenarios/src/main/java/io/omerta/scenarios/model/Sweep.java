@@ -29,11 +29,18 @@ public record Sweep(List<Axis> axes, @Nullable Sensitivity sensitivity, List<Str
      * @param values as YAML, in order; numbers in plain decimal notation
      * @param numeric whether all of them are numbers
      * @param companions other keys that change together with it, each with as many values
+     * @param label what charts call the setting
      */
-    public record Axis(String key, List<String> values, boolean numeric, Map<String, List<String>> companions) {
+    public record Axis(
+            String key, List<String> values, boolean numeric, Map<String, List<String>> companions, String label) {
         public Axis {
             values = List.copyOf(values);
             companions = new LinkedHashMap<>(companions);
+        }
+
+        /** A setting that charts call by its key. */
+        public Axis(String key, List<String> values, boolean numeric, Map<String, List<String>> companions) {
+            this(key, values, numeric, companions, key);
         }
 
         /** A setting that varies by itself. */

@@ -60,7 +60,7 @@ final class SweepCharts {
         return sweep.axes().size() == 1
                 ? List.of(metric.label())
                 : sweep.axes().get(1).values().stream()
-                        .map(value -> sweep.axes().get(1).key() + " = " + value)
+                        .map(value -> sweep.axes().get(1).label() + " = " + value)
                         .toList();
     }
 
@@ -85,7 +85,7 @@ final class SweepCharts {
         }
         return new Chart.Lines(
                 metric.name() + "-lines",
-                metric.label() + " by " + scale.key(),
+                metric.label() + " by " + scale.label(),
                 "Mean over replications with the band of its confidence interval." + gaps(metric),
                 scale.axis(),
                 Chart.Axis.linear(metric.label(), metric.unit()),
@@ -109,9 +109,9 @@ final class SweepCharts {
         }
         return new Chart.Bars(
                 metric.name() + "-bars",
-                metric.label() + " by " + across.key(),
+                metric.label() + " by " + across.label(),
                 "Mean over replications with its confidence interval." + gaps(metric),
-                across.key(),
+                across.label(),
                 Chart.Axis.linear(metric.label(), metric.unit()),
                 across.values(),
                 names,
@@ -130,10 +130,10 @@ final class SweepCharts {
         }
         return new Chart.HeatMap(
                 metric.name() + "-map",
-                metric.label() + " by " + down.key() + " and " + across.key(),
+                metric.label() + " by " + down.label() + " and " + across.label(),
                 "Mean over replications." + gaps(metric),
-                down.key(),
-                across.key(),
+                down.label(),
+                across.label(),
                 metric.label(),
                 metric.unit(),
                 down.values(),

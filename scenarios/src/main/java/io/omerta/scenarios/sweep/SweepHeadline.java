@@ -42,7 +42,7 @@ final class SweepHeadline {
     private static String settings(Sweep sweep, int point) {
         int[] positions = sweep.positions(point);
         return IntStream.range(0, positions.length)
-                .mapToObj(axis -> sweep.axes().get(axis).key() + " = "
+                .mapToObj(axis -> sweep.axes().get(axis).label() + " = "
                         + sweep.axes().get(axis).values().get(positions[axis]))
                 .collect(Collectors.joining(", "));
     }

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values of an axis of a sweep as places on an axis of a chart.
  *
- * @param key dotted key of the setting
+ * @param label name of the setting
  * @param unit symbol of the unit, or ""
  * @param values in the order of the sweep
  */
-record SweepScale(String key, String unit, List<Double> values) {
+record SweepScale(String label, String unit, List<Double> values) {
     /** Values that lie further apart than this would crowd at one end of an even axis. */
     private static final double WIDEST_LINEAR = 50;
 
@@ -23,10 +23,12 @@ record SweepScale(String key, String unit, List<Double> values) {
     static @Nullable SweepScale of(Sweep.Axis axis) {
         if (axis.numeric()) {
             return new SweepScale(
-                    axis.key(), "", axis.values().stream().map(Double::valueOf).toList());
+                    axis.label(),
+                    "",
+                    axis.values().stream().map(Double::valueOf).toList());
         }
         Quantities quantities = Quantities.of(axis.values());
-        return quantities == null ? null : new SweepScale(axis.key(), quantities.unit(), quantities.values());
+        return quantities == null ? null : new SweepScale(axis.label(), quantities.unit(), quantities.values());
     }
 
     /** Positions in the sweep, from the smallest value to the largest. */
@@ -41,7 +43,7 @@ record SweepScale(String key, String unit, List<Double> values) {
         double least = values.stream().mapToDouble(Double::doubleValue).min().orElse(0);
         double most = values.stream().mapToDouble(Double::doubleValue).max().orElse(0);
         return least > 0 && most / least > WIDEST_LINEAR
-                ? Chart.Axis.logarithmic(key, unit)
-                : Chart.Axis.linear(key, unit);
+                ? Chart.Axis.logarithmic(label, unit)
+                : Chart.Axis.linear(label, unit);
     }
 }
