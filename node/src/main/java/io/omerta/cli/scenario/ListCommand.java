@@ -4,15 +4,16 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.files.GivenFolder;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.load.FileTitle;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.model.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,7 +31,7 @@ public final class ListCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "DIR",
-            description = "Folder (default: the built-in scenarios).")
+            description = "Folder, whose files are also validated (default: the built-in scenarios).")
     private Path folder = Path.of("");
 
     @Option(names = "--json", description = "Print machine-readable JSON.")
@@ -73,11 +74,11 @@ public final class ListCommand implements Callable<Integer> {
         return scenarios.startsWith(here) ? here.relativize(scenarios) : scenarios;
     }
 
-    private static List<Entry> entries(Path root) throws IOException {
+    private List<Entry> entries(Path root) throws IOException {
         return GivenFolder.content(root).stream()
                 .filter(file -> file.toString().matches(".*\\.ya?ml"))
                 .filter(file -> Files.isRegularFile(file) && isScenarioPlace(root.relativize(file)))
-                .map(ListCommand::entry)
+                .map(this::entry)
                 .toList();
     }
 
@@ -85,13 +86,18 @@ public final class ListCommand implements Callable<Integer> {
         return !NOT_SCENARIOS.contains(relative.getName(0).toString());
     }
 
-    private static Entry entry(Path file) {
+    private Entry entry(Path file) {
         try {
             if (SuiteLoader.isSuite(file)) {
                 return new Entry(file.toString(), SuiteLoader.load(file).title() + " (suite)", true);
             }
-            Scenario scenario = ScenarioLoader.load(file, List.of());
-            return new Entry(file.toString(), scenario.title(), true);
+            // Validating the built-in scenarios takes ten times as long as listing them. Only the JSON claims that they
+            // are valid.
+            Optional<String> title = folder.toString().isEmpty() && !json ? FileTitle.of(file) : Optional.empty();
+            return new Entry(
+                    file.toString(),
+                    title.orElseGet(() -> ScenarioLoader.load(file, List.of()).title()),
+                    true);
         } catch (InvalidInputException e) {
             return new Entry(file.toString(), "not valid: omerta validate " + file, false);
         }

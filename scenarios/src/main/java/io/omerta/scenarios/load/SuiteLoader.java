@@ -47,14 +47,8 @@ public final class SuiteLoader {
 
     /** Whether a file says that it is a suite; false for one that cannot be read, too. */
     public static boolean isSuite(Path file) {
-        try {
-            TextFile text = TextFile.read(file, "suite file", TextFile.LONGEST_YAML);
-            YamlNode root =
-                    YamlReader.read(Source.file(file.toString(), text.text()), text.text(), "suite", new Problems());
-            return root instanceof YamlNode.Mapping mapping && mapping.find(SUITE_KEY) != null;
-        } catch (TextFile.Unreadable e) {
-            return false;
-        }
+        YamlNode.Mapping keys = FileTitle.keys(file);
+        return keys != null && keys.find(SUITE_KEY) != null;
     }
 
     /**
