@@ -5,9 +5,11 @@ import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.StandardOutput;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.run.folder.LatestRun;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -108,6 +110,7 @@ public final class Omerta implements Callable<Integer> {
                 .setErr(new PrintWriter(terminal.err().stream(), true, StandardCharsets.UTF_8))
                 .setColorScheme(Help.defaultColorScheme(terminal.out().ansi()))
                 .setUsageHelpWidth(Math.min(120, terminal.widthColumns()))
+                .registerConverter(Path.class, text -> LatestRun.resolve(Path.of(text)))
                 .setCaseInsensitiveEnumValuesAllowed(true);
         HelpLayout.install(commandLine);
         CommandSpec spec = commandLine.getCommandSpec();

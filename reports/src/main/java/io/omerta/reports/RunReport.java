@@ -26,6 +26,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public final class RunReport {
     private static final String XML_DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+    private static final String CHARTS = "charts";
     private static final String MISSING = "missing.txt";
 
     /** What is said where there are no {@link Fonts}. */
@@ -57,6 +58,11 @@ public final class RunReport {
 
     /** The rest of {@link #write}. */
     public static void writeFromResult(RunResult result, Path directory) throws IOException {
+        writeFromResult(result, directory, true);
+    }
+
+    /** @param pictures false to write no SVG and PNG files; the browser still draws the charts of the page */
+    public static void writeFromResult(RunResult result, Path directory, boolean pictures) throws IOException {
         write(directory, "scenario.resolved.yaml", result.resolvedScenario());
         write(directory, "trace.sha256", result.manifest().traceSha256() + "\n");
         write(directory, "manifest.json", ManifestJson.text(result));
@@ -66,7 +72,13 @@ public final class RunReport {
         }
         write(directory, "junit.xml", JUnitXml.text(result));
         write(directory, "results.sarif", Sarif.text(result));
-        write(directory, "index.html", ReportPage.html(result, writeCharts(result, directory)));
+        write(directory, "index.html", ReportPage.html(result, writeCharts(result, directory, pictures)));
+    }
+
+    /** Whether the report in a directory was asked to leave out the pictures of its charts. */
+    @API(status = API.Status.INTERNAL)
+    public static boolean skippedPictures(RunResult result, Path directory) {
+        return !result.charts().isEmpty() && !Files.isDirectory(directory.resolve(CHARTS));
     }
 
     /**
@@ -79,7 +91,8 @@ public final class RunReport {
         return ResultFile.read(directory.resolve(ResultFile.NAME));
     }
 
-    private static List<ReportPage.Figure> writeCharts(RunResult result, Path directory) throws IOException {
+    private static List<ReportPage.Figure> writeCharts(RunResult result, Path directory, boolean pictures)
+            throws IOException {
         List<String> names =
                 FileNames.unique(result.charts().stream().map(Chart::id).toList(), "chart");
         List<ReportPage.Figure> figures = new ArrayList<>();
@@ -90,13 +103,13 @@ public final class RunReport {
                 result.charts(),
                 Quantity.variants(result.metrics()),
                 result.highlights().stretches());
-        Path charts = Files.createDirectories(directory.resolve("charts"));
+        if (!pictures) {
+            return undrawn(drawn);
+        }
+        Path charts = Files.createDirectories(directory.resolve(CHARTS));
         if (!Fonts.areThere()) {
             write(charts, MISSING, NO_PICTURES + "\n");
-            return drawn.stream()
-                    .map(placed -> ReportPage.Figure.undrawn(
-                            placed.chart().title(), ChartData.json(placed.chart(), placed.context())))
-                    .toList();
+            return undrawn(drawn);
         }
         Files.deleteIfExists(charts.resolve(MISSING));
         for (int i = 0; i < names.size(); i++) {
@@ -110,6 +123,13 @@ public final class RunReport {
             WholeFile.write(charts.resolve(names.get(i) + ".png"), stream -> stream.write(png));
         }
         return figures;
+    }
+
+    private static List<ReportPage.Figure> undrawn(List<ChartContext.Placed> charts) {
+        return charts.stream()
+                .map(placed -> ReportPage.Figure.undrawn(
+                        placed.chart().title(), ChartData.json(placed.chart(), placed.context())))
+                .toList();
     }
 
     private static void write(Path directory, String name, String text) throws IOException {

@@ -36,7 +36,7 @@ public final class RunSummary {
     }
 
     public void print(RunResult result, Path directory, boolean json) throws IOException {
-        if (!result.charts().isEmpty() && !Fonts.areThere()) {
+        if (!result.charts().isEmpty() && !RunReport.skippedPictures(result, directory) && !Fonts.areThere()) {
             terminal.err().println("warning: " + RunReport.NO_PICTURES);
         }
         if (json) {

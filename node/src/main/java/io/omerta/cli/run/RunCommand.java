@@ -107,7 +107,8 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
     private CliExit run(Scenario scenario, CancellationToken cancellation) throws Exception {
         BuildInfo build = studyOptions.build();
         RunDirectory directory = RunDirectory.prepare(
-                runOptions.out(), scenario, scenarioOptions.variant() + " " + ProgramIdentity.of(build));
+                        runOptions.out(), scenario, scenarioOptions.variant() + " " + ProgramIdentity.of(build))
+                .pictures(runOptions.pictures());
         try {
             EventExport export = events ? new EventExport(directory.draft(), scenario) : null;
             RunOutcome outcome = run(scenario, build, cancellation, export);

@@ -36,6 +36,15 @@ final class RunOptions {
     @Option(names = "--json", description = "Print machine-readable JSON.")
     private boolean json;
 
+    @Option(
+            names = "--no-pictures",
+            description = "Write no SVG and PNG files, which is faster. The report page still shows its charts.")
+    private boolean noPictures;
+
+    boolean pictures() {
+        return !noPictures;
+    }
+
     Path out() {
         return out;
     }
@@ -61,6 +70,9 @@ final class RunOptions {
         }
         if (json) {
             arguments.add("--json");
+        }
+        if (noPictures) {
+            arguments.add("--no-pictures");
         }
         return arguments;
     }

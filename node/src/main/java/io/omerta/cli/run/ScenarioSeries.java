@@ -83,7 +83,7 @@ record ScenarioSeries(
     RunDirectory prepare(Suite suite, List<Item> items) {
         StringBuilder label = new StringBuilder(ProgramIdentity.of(build));
         items.forEach(item -> label.append(RunDirectory.identity(item.scenario())));
-        return RunDirectory.prepare(runOptions.out(), suite, label.toString());
+        return RunDirectory.prepare(runOptions.out(), suite, label.toString()).pictures(runOptions.pictures());
     }
 
     /**

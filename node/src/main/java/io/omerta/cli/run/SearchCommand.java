@@ -228,7 +228,10 @@ public final class SearchCommand implements Callable<Integer> {
         List<String> changes = settings.overrides(found.best().changes());
         Scenario best = scenarioOptions.load(changes);
         RunDirectory directory = RunDirectory.prepare(
-                runOptions.out(), best, "search " + scenarioOptions.variant() + " " + ProgramIdentity.of(runs.build));
+                        runOptions.out(),
+                        best,
+                        "search " + scenarioOptions.variant() + " " + ProgramIdentity.of(runs.build))
+                .pictures(runOptions.pictures());
         try (ResultWriting writing = new ResultWriting()) {
             RunOutcome outcome = runs.last(best, changes);
             RunOutcome whole = outcome.with(SearchReport.of(

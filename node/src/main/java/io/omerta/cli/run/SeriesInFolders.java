@@ -66,7 +66,8 @@ record SeriesInFolders(RunOptions options, KnownReplications known, BuildInfo bu
     }
 
     private <K> RunSeries.Keeper<K> keeper(Item item, String program, BiFunction<RunOutcome, Path, K> left) {
-        RunDirectory directory = RunDirectory.prepare(options.out(), item.scenario(), program);
+        RunDirectory directory =
+                RunDirectory.prepare(options.out(), item.scenario(), program).pictures(options.pictures());
         return new RunSeries.Keeper<>() {
             @Override
             public K keep(RunOutcome outcome) {

@@ -43,7 +43,7 @@ final class StudyOptions {
     /** Makes a process that is warm run parts that nobody runs, after its own. */
     static final String OTHERS = "--and-others";
 
-    private static final Set<String> FLAGS = Set.of("--json", OTHERS);
+    private static final Set<String> FLAGS = Set.of("--json", "--no-pictures", OTHERS);
 
     @Option(
             names = "--shard",

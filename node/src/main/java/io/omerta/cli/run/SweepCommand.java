@@ -99,7 +99,8 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
     private CliExit run(Scenario scenario, Sweep sweep, CancellationToken cancellation) throws IOException {
         BuildInfo build = studyOptions.build();
         String program = ProgramIdentity.of(build);
-        RunDirectory directory = RunDirectory.prepareSweep(runOptions.out(), scenario, program);
+        RunDirectory directory =
+                RunDirectory.prepareSweep(runOptions.out(), scenario, program).pictures(runOptions.pictures());
         try {
             if (sweep.sensitivity() != null) {
                 return explore(scenario, sweep, sweep.sensitivity(), directory, build, cancellation);
@@ -184,6 +185,9 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                     missing.add(new SeriesInFolders.Item(place, point.scenario(), commandLine(point)));
                 } else {
                     RunResult result = RunReport.read(earlier);
+                    if (runOptions.pictures() && RunReport.skippedPictures(result, earlier)) {
+                        RunReport.writeFromResult(result, earlier);
+                    }
                     points.put(number, result);
                     seconds += result.manifest().wallSeconds();
                 }

@@ -1,6 +1,7 @@
 package io.omerta.cli.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.Omerta;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -172,5 +174,47 @@ class SweepCommandTest {
                 "1",
                 "--out",
                 folder.resolve("out").toString());
+    }
+
+    @Test
+    void chartsUseTheLabelsOfAxesAndMarkTheMeasuredPoints() throws IOException {
+        assertEquals(
+                0,
+                sweep(SWEEP.replace("steps: 3", "steps: 3, label: peers <told>")
+                        .replace("interval, values: [4 s, 8 s]", "messages, values: [1, 5], label: rumours")),
+                transcript.err());
+
+        String svg = Files.readString(folder.resolve("out/latest/charts/gossip.t50-lines.svg"));
+        assertTrue(svg.contains("by peers &lt;told&gt;") && svg.contains("rumours = 5"), svg);
+        assertFalse(svg.contains("workload."), svg);
+        assertEquals(
+                6,
+                Stream.of(svg.split("<"))
+                        .filter(tag -> tag.startsWith("path") && tag.contains(" C") && tag.contains("stroke=\"none\""))
+                        .count(),
+                "filled circles");
+        assertTrue(Files.readString(folder.resolve("out/latest/metrics.csv")).contains("workload.fanout"));
+    }
+
+    @Test
+    void pointsThatRanWithoutPicturesGetThemWhenTheyAreUsedAgain() throws IOException {
+        String two =
+                SmallScenario.GOSSIP + "sweep: {axes: [{key: workload.fanout, values: [2, 3]}], metrics: [gossip.t50]}";
+        assertEquals(
+                0,
+                Omerta.run(
+                        transcript.terminal(),
+                        "sweep",
+                        write(two).toString(),
+                        "--no-pictures",
+                        "--out=" + folder.resolve("out")));
+        assertFalse(Files.exists(folder.resolve("out/latest/charts")));
+        assertFalse(Files.exists(runs().get(0).resolve("charts")));
+        assertTrue(Files.readString(folder.resolve("out/latest/index.html")).contains("\"marked\":true"));
+
+        assertEquals(0, sweep(two), transcript.err());
+
+        assertTrue(transcript.err().contains("2 of 2 points were not run again"), transcript.err());
+        assertTrue(Files.isRegularFile(runs().get(0).resolve("charts/traffic.png")));
     }
 }

@@ -63,7 +63,7 @@ public final class ReportPage {
     public record Figure(String svg, String data) {
         /** One that only the script can show. */
         public static Figure undrawn(String title, String data) {
-            String words = title + ": this chart needs scripts, since the report was written without a font.";
+            String words = title + ": this chart needs scripts, since the report was written without pictures.";
             return new Figure(new HtmlWriter().element("p", words).finish(), data);
         }
     }

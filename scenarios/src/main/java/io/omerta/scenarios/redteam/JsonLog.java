@@ -3,6 +3,7 @@ package io.omerta.scenarios.redteam;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.run.folder.WriterLock;
 import io.omerta.sim.agents.llm.Json;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -29,7 +30,7 @@ final class JsonLog implements Closeable {
         this.path = path;
         Files.createDirectories(path.toAbsolutePath().resolveSibling(""));
         file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        if (file.tryLock() == null) {
+        if (!WriterLock.acquire(file)) {
             file.close();
             throw new InvalidInputException(
                     "another campaign is writing to " + path + "; wait for it, or choose another --seed or --out");

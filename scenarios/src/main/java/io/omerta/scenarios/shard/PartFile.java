@@ -2,14 +2,13 @@ package io.omerta.scenarios.shard;
 
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.FoundReplication;
+import io.omerta.scenarios.run.folder.WriterLock;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -155,15 +154,7 @@ public final class PartFile implements AutoCloseable {
     }
 
     private static void lock(FileChannel channel, Path growing) throws IOException {
-        FileLock lock;
-        try {
-            lock = channel.tryLock();
-        } catch (OverlappingFileLockException heldByThisProcess) {
-            lock = null;
-        } catch (IOException withoutLocks) {
-            return; // then it is the scheduler that runs a part only once
-        }
-        if (lock == null) {
+        if (!WriterLock.acquire(channel)) {
             throw new TakenException("another process is writing " + growing
                     + "; wait until it has ended, or choose another folder with --out DIR");
         }

@@ -27,7 +27,7 @@ final class DraftFiles {
     }
 
     /** The report comes last: it can be made from the result at any time. */
-    void write(RunResult result) throws IOException {
+    void write(RunResult result, boolean pictures) throws IOException {
         RunReport.writeResult(result, draft);
         hasResult = true;
         try {
@@ -38,7 +38,7 @@ final class DraftFiles {
         } finally {
             removeHidden();
         }
-        RunReport.writeFromResult(result, draft);
+        RunReport.writeFromResult(result, draft, pictures);
     }
 
     private void writeWholeOrNot(RunFiles files) throws IOException {

@@ -39,7 +39,7 @@ public final class RunDirectory {
     /** Of the folder of a run, where the files are that its scenario names; there is none if it names none. */
     public static final String INPUTS = RunInputs.FOLDER;
 
-    private static final String LATEST = "latest";
+    private static final String LATEST = LatestRun.NAME;
     private static final int MOST_ATTEMPTS = 20;
     private static final String OTHER_FOLDER = ", or choose another folder with --out DIR";
 
@@ -55,6 +55,8 @@ public final class RunDirectory {
 
     /** From then on the name of the draft is free, and may be that of another run of the same. */
     private boolean isPlaced;
+
+    private boolean pictures = true;
 
     private RunDirectory(Path out, Path parent, String name, Path draft, @Nullable RunInputs inputs, boolean isLive) {
         this.isLive = isLive;
@@ -208,6 +210,12 @@ public final class RunDirectory {
         }
     }
 
+    /** Whether the report gets SVG and PNG files of its charts, as it does by default. */
+    public RunDirectory pictures(boolean wanted) {
+        pictures = wanted;
+        return this;
+    }
+
     /** A file beside the directory, for what is to outlast an interruption. */
     public Path lasting(String ending) {
         return parent.resolve(name + ending);
@@ -282,11 +290,11 @@ public final class RunDirectory {
         Path written = draft;
         DraftFiles files = new DraftFiles(draft, further);
         try {
-            files.write(repeatable(result));
+            files.write(repeatable(result), pictures);
             takePlace(place);
             isPlaced = true;
             written = place;
-            pointLatest(place);
+            LatestRun.point(out, place, String.valueOf(draft.getFileName()));
             return place;
         } catch (IOException e) {
             throw new InvalidInputException(unwritable(out) + reason(written, e) + "; " + kept(written, files), e);
@@ -358,19 +366,6 @@ public final class RunDirectory {
             }
         }
         return files.advice(kept);
-    }
-
-    private void pointLatest(Path place) throws IOException {
-        Path link = out.resolve(LATEST);
-        Path temporary = out.resolve("." + LATEST + draft.getFileName());
-        try {
-            Files.createSymbolicLink(temporary, out.relativize(place));
-            Files.move(temporary, link, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
-        } catch (UnsupportedOperationException withoutLinks) {
-            Files.writeString(link, place + "\n");
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
     }
 
     private static void delete(Path directory) throws IOException {
