@@ -1,64 +1,134 @@
 package io.omerta.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Run folders and a cassette that release f1a86541 wrote. */
+/** Run folders, cassettes, a baseline, a challenge and a campaign that earlier releases wrote. */
 class StoredRunsIT {
     @TempDir
     Path folder;
 
-    private Path stored;
-
-    @BeforeEach
-    void copyFixtures() throws Exception {
-        Path fixtures = Path.of(getClass().getResource("f1a86541").toURI());
-        stored = folder.resolve("stored");
+    private Path copyOf(String release) throws Exception {
+        Path fixtures = Path.of(getClass().getResource(release).toURI());
+        Path stored = folder.resolve("stored");
         try (Stream<Path> files = Files.walk(fixtures)) {
             for (Path file : files.toList()) {
                 Files.copy(file, stored.resolve(fixtures.relativize(file)));
             }
         }
+        return stored;
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rumour", "rental"})
-    void aRunIsReportedAgainWithItsNumbers(String name) throws Exception {
-        Path run = stored.resolve(name);
+    @CsvSource({"f1a86541, rumour", "f1a86541, rental", "656e286f, rumour", "656e286f, rental"})
+    void aRunIsReportedAgainWithItsNumbers(String release, String name) throws Exception {
+        Path run = copyOf(release).resolve(name);
         String metrics = Files.readString(run.resolve("metrics.csv"));
 
         omerta(0, "report", run.toString());
 
-        assertTrue(Files.readString(run.resolve("index.html")).contains("f1a8654"));
+        assertTrue(Files.readString(run.resolve("index.html")).contains(release.substring(0, 7)));
         assertEquals(metrics, Files.readString(run.resolve("metrics.csv")));
     }
 
-    @Test
-    void aRunOfAnUnchangedModelReplays() {
+    @ParameterizedTest
+    @ValueSource(strings = {"f1a86541", "656e286f"})
+    void aRunOfAnUnchangedModelReplays(String release) throws Exception {
+        Path stored = copyOf(release);
         assertTrue(omerta(0, "replay", stored + "/rumour").contains("identical: "));
     }
 
     @Test
-    void theReplayOfAChangedProtocolNamesTheReason() {
+    void theReplayOfAChangedProtocolNamesTheReason() throws Exception {
+        Path stored = copyOf("f1a86541");
         assertTrue(omerta(4, "replay", stored + "/rental").contains("protocol v2 sessions have changed"));
     }
 
-    @Test
-    void aCassetteStillAnswersEveryQuestion() {
+    @ParameterizedTest
+    @ValueSource(strings = {"f1a86541", "656e286f"})
+    void aCassetteStillAnswersEveryQuestion(String release) throws Exception {
+        Path stored = copyOf(release);
         String output = omerta(0, "run", stored + "/consumer.yaml", "--out", folder + "/out");
 
         assertTrue(output.contains("agent-consumer: held"), output);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rumour", "rental"})
+    void aNewRunKeepsTheTestNamesOfItsJUnitFile(String name) throws Exception {
+        Path run = copyOf("656e286f").resolve(name);
+
+        omerta(0, "run", run + "/scenario.resolved.yaml", "--no-pictures", "--out", folder + "/out");
+
+        String today = Files.readString(folder.resolve("out/latest/junit.xml"));
+        List<String> names = Pattern.compile("<testcase classname=\"[^\"]*\" name=\"[^\"]*\"")
+                .matcher(Files.readString(run.resolve("junit.xml")))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        assertFalse(names.isEmpty());
+        assertEquals(names, names.stream().filter(today::contains).toList());
+    }
+
+    @Test
+    void aBaselineIsCompared() throws Exception {
+        String output = omerta(
+                0,
+                "suite",
+                "../scenarios/attacks",
+                "--only",
+                "S2",
+                "--baseline",
+                copyOf("656e286f") + "/baseline.json",
+                "--no-pictures",
+                "--out",
+                folder + "/out");
+
+        assertTrue(output.contains("baseline"), output);
+    }
+
+    @Test
+    void aChallengeIsAttacked() throws Exception {
+        String output = omerta(
+                0, "redteam", copyOf("656e286f") + "/challenge.yaml", "--attempts", "3", "--out", folder + "/out");
+
+        assertTrue(output.contains("No win in 3 attempts"), output);
+    }
+
+    @Test
+    void aCampaignReplaysWithItsTrace() throws Exception {
+        Path stored = copyOf("656e286f");
+
+        String output = omerta(
+                2,
+                "redteam",
+                "unpaid-vm",
+                "--flaw=pause",
+                "--attacker=llm",
+                "--attempts=3",
+                "--model=SmolLM2-135M-Instruct",
+                "--base-url=http://127.0.0.1:8080/v1",
+                "--model-set=longest_answer=1200",
+                "--replay",
+                "--out=" + stored + "/campaign");
+
+        assertFalse(output.contains("no stored attempts"), output);
+        assertTrue(output.contains("e14abb5eeaf00aaae57991e63b8c2fc213e337409a71c514945a8bbba51dce02"), output);
     }
 
     private static String omerta(int status, String... arguments) {

@@ -12,17 +12,17 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Shards that commit f1a86541 wrote, each folder with the trace hash that it reported for them. */
+/** Shards that earlier releases wrote, each folder with the trace hash that its release reported for them. */
 class OlderShardsIT {
     @TempDir
     private Path out;
 
     @ParameterizedTest
-    @ValueSource(strings = {"rumour", "rental", "fanouts"})
-    void theyMergeToTheResultOfTheCommitThatRanThem(String study) throws Exception {
-        Path shards = Path.of(Objects.requireNonNull(getClass().getResource("f1a86541/" + study))
+    @CsvSource({"f1a86541, rumour", "f1a86541, rental", "f1a86541, fanouts", "656e286f, rumour", "656e286f, rental"})
+    void theyMergeToTheResultOfTheCommitThatRanThem(String release, String study) throws Exception {
+        Path shards = Path.of(Objects.requireNonNull(getClass().getResource(release + "/" + study))
                 .toURI());
         Transcript transcript = Transcript.ofFiles();
 
@@ -33,6 +33,6 @@ class OlderShardsIT {
 
         RunResult.Manifest manifest = RunReport.read(out.resolve("latest")).manifest();
         assertEquals(Files.readString(shards.resolve("trace.sha256")).strip(), manifest.traceSha256());
-        assertTrue(manifest.commit().startsWith("f1a86541"), manifest.commit());
+        assertTrue(manifest.commit().startsWith(release), manifest.commit());
     }
 }

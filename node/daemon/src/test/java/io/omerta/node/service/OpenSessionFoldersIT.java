@@ -5,13 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.omerta.node.config.ConfigKey;
-import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.ops.AdminSocket;
-import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
@@ -58,16 +55,7 @@ class OpenSessionFoldersIT {
     }
 
     private RunningNode start(String name) {
-        NodeConfig config = NodeConfig.read(folder(name).config())
-                .with(ConfigKey.LISTEN_PORT, 0)
-                .with(ConfigKey.LISTENING_MILLIS, 0L)
-                .with(ConfigKey.MACHINES, ConfigKey.MachineKind.PROCESS);
-        return RunningNode.start(new RunningNode.Start(
-                folder(name),
-                config,
-                null,
-                clock,
-                new EventLog(System.err, ConfigKey.LogLevel.ERROR, ConfigKey.LogFormat.TEXT)));
+        return StoredFolders.resume(folder(name), clock);
     }
 
     private static String hashAt(RunningNode node, long height) {

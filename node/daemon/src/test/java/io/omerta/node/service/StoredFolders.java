@@ -52,4 +52,18 @@ final class StoredFolders {
                 LogFormat.TEXT);
         return RunningNode.start(new RunningNode.Start(folder, config, null, HostClock.system(), log));
     }
+
+    /** At the time when the folder was copied, so that its open sessions go on. */
+    static RunningNode resume(NodeFolder folder, HostClock clock) {
+        NodeConfig config = NodeConfig.read(folder.config())
+                .with(ConfigKey.LISTEN_PORT, 0)
+                .with(ConfigKey.LISTENING_MILLIS, 0L)
+                .with(ConfigKey.MACHINES, ConfigKey.MachineKind.PROCESS);
+        return RunningNode.start(new RunningNode.Start(
+                folder,
+                config,
+                null,
+                clock,
+                new EventLog(System.err, ConfigKey.LogLevel.ERROR, ConfigKey.LogFormat.TEXT)));
+    }
 }
