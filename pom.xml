@@ -273,6 +273,19 @@
       <properties><skipITs>true</skipITs></properties>
     </profile>
     <profile>
+      <!-- "verify -DskipQuickTier" runs only the integration tier; -DskipTests would skip both. -->
+      <id>skip-quick-tier</id>
+      <activation><property><name>skipQuickTier</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><skipTests>true</skipTests></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Jars of documentation beside those of classes and sources: ./mvnw -Pjavadoc -DskipTests install -->
       <id>javadoc</id>
       <build>

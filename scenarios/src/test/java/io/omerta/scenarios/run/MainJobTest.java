@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The first command of the README. */
-class MainJobIT {
+class MainJobTest {
     @Test
     void honestMembersArePaidAfterTheLedgersHaveDiffered() {
         RunOutcome run = Runs.run(ScenarioLoader.load(Path.of("network", "omerta.yaml"), List.of()));

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Follows the getting-started guides. A {@code yaml} block is appended to the reader's scenario. In a {@code console} block, each
  * command must exit as its comment says and print the lines shown, where "..." stands for any text.
  */
-class GuidesIT {
+class GuidesTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```(yaml|console)\n(.*?)```");
     private static final Pattern STATUS = Pattern.compile("# exit status (\\d+)");
     private static final String SCENARIO = "rumour.yaml";

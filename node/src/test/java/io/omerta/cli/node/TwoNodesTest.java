@@ -1,0 +1,27 @@
+package io.omerta.cli.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two live nodes on loopback, operated as their owners would. */
+@Timeout(180)
+class TwoNodesTest {
+    @Test
+    void aFounderInvitesAMemberAndPaysIt(@TempDir Path folder) throws Exception {
+        try (LocalNetwork network = new LocalNetwork(folder)) {
+            network.create("founder", "init", "--money", "100");
+            network.start("founder");
+            network.join("member", "founder");
+
+            network.run("founder", "pay", network.key("member"), "12.5").succeeded();
+
+            network.await(
+                    "the payment", () -> network.credits("member", "incoming").equals("12.5"));
+            assertEquals("12.5", network.credits("founder", "spent"));
+        }
+    }
+}
