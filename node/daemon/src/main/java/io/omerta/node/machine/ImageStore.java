@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.container.ContainerStart;
 import io.omerta.node.container.ImageReference;
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.platform.Architecture;
 import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
@@ -132,7 +133,7 @@ public final class ImageStore {
             if (!Hash.of(digest.digest()).equals(part.hash())) {
                 throw new IOException("a part of the image is damaged: its hash does not match");
             }
-            keep(draft, file(part));
+            DurableFile.commit(draft, file(part));
         } finally {
             Files.deleteIfExists(draft);
         }
@@ -157,19 +158,11 @@ public final class ImageStore {
                 Files.copy(in, draft, StandardCopyOption.REPLACE_EXISTING);
             }
             Image.Part part = new Image.Part(role, Hash.of(digest.digest()), Files.size(draft));
-            keep(draft, file(part));
+            DurableFile.commit(draft, file(part));
             return part;
         } finally {
             Files.deleteIfExists(draft);
         }
-    }
-
-    /** A file is believed by its name, which it therefore gets only when a power failure cannot change it. */
-    private static void keep(Path draft, Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     static MessageDigest sha256() {
@@ -204,7 +197,7 @@ public final class ImageStore {
         Path draft = Files.createTempFile(folder, "name", ".draft");
         try {
             JSON.writerWithDefaultPrettyPrinter().writeValue(draft.toFile(), json);
-            keep(draft, fileOf(name));
+            DurableFile.commit(draft, fileOf(name));
         } finally {
             Files.deleteIfExists(draft);
         }

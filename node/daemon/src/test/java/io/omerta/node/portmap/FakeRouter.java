@@ -44,8 +44,11 @@ final class FakeRouter implements Gateway {
     }
 
     static String entry(String client, String description, int seconds) {
-        return tag("NewInternalPort", 9999) + tag("NewInternalClient", client) + tag("NewEnabled", 1)
-                + tag("NewPortMappingDescription", description) + tag("NewLeaseDuration", seconds);
+        return tag("NewInternalPort", 9999)
+                + tag("NewInternalClient", client)
+                + tag("NewEnabled", 1)
+                + tag("NewPortMappingDescription", description)
+                + tag("NewLeaseDuration", seconds);
     }
 
     private static String tag(String name, Object content) {
@@ -73,18 +76,23 @@ final class FakeRouter implements Gateway {
         ByteBuffer out;
         if (protocol.equals("PCP") && request[0] == 2) {
             out = ByteBuffer.wrap(request.clone()).put(1, (byte) 0x81).putInt(4, leaseSeconds);
-            out.putShort(42, grant(request[36] == 17, in.getInt(4))).put(56, ip(external).getAddress());
+            out.putShort(42, grant(request[36] == 17, in.getInt(4)))
+                    .put(56, ip(external).getAddress());
         } else if (!protocol.equals("NAT-PMP")) {
             return Optional.empty();
         } else if (request[0] != 0) {
             out = ByteBuffer.allocate(8).putInt(1);
         } else if (request[1] == 0) {
-            out = ByteBuffer.allocate(12).putShort((short) 128).put(8, ip(external).getAddress());
+            out = ByteBuffer.allocate(12)
+                    .putShort((short) 128)
+                    .put(8, ip(external).getAddress());
         } else {
             out = ByteBuffer.allocate(16).putShort((short) (128 + request[1])).putShort(8, in.getShort(4));
             out.putShort(10, grant(request[1] == 1, in.getInt(8))).putInt(12, leaseSeconds);
         }
-        return Optional.of(ByteBuffer.wrap(damage.apply(new String(out.array(), ISO_8859_1)).getBytes(ISO_8859_1))).filter(isAnswer);
+        return Optional.of(ByteBuffer.wrap(
+                        damage.apply(new String(out.array(), ISO_8859_1)).getBytes(ISO_8859_1)))
+                .filter(isAnswer);
     }
 
     private short grant(boolean udp, int seconds) {
@@ -95,7 +103,8 @@ final class FakeRouter implements Gateway {
     @Override
     public List<byte[]> search(String target) {
         return protocol.equals("UPnP")
-                ? List.of(damage.apply("HTTP/1.1 200 OK\r\nLOCATION: " + location + "\r\n\r\n").getBytes(ISO_8859_1))
+                ? List.of(damage.apply("HTTP/1.1 200 OK\r\nLOCATION: " + location + "\r\n\r\n")
+                        .getBytes(ISO_8859_1))
                 : List.of();
     }
 
@@ -105,14 +114,19 @@ final class FakeRouter implements Gateway {
         String xml = body.isEmpty()
                 ? description()
                 : "<s:Envelope xmlns:s='http://schemas.xmlsoap.org/soap/envelope/'>"
-                        + tag("s:Body", act(headers.get("SOAPAction").replaceAll(".*#|\"", ""), body)) + "</s:Envelope>";
+                        + tag("s:Body", act(headers.get("SOAPAction").replaceAll(".*#|\"", ""), body))
+                        + "</s:Envelope>";
         return new Reply(xml.contains("Fault") ? 500 : 200, damage.apply(xml));
     }
 
     private String description() {
-        String service = tag("serviceType", SERVICE) + tag("serviceId", "urn:upnp-org:serviceId:WANPPPConn1")
-                + tag("SCPDURL", "/s.xml") + tag("controlURL", control) + tag("eventSubURL", "/events");
-        String device = tag("deviceType", "urn:schemas-upnp-org:device:InternetGatewayDevice:1") + tag("UDN", "uuid:1")
+        String service = tag("serviceType", SERVICE)
+                + tag("serviceId", "urn:upnp-org:serviceId:WANPPPConn1")
+                + tag("SCPDURL", "/s.xml")
+                + tag("controlURL", control)
+                + tag("eventSubURL", "/events");
+        String device = tag("deviceType", "urn:schemas-upnp-org:device:InternetGatewayDevice:1")
+                + tag("UDN", "uuid:1")
                 + tag("serviceList", tag("service", service));
         return "<root xmlns='urn:schemas-upnp-org:device-1-0'>" + tag("device", device) + "</root>";
     }
@@ -130,7 +144,9 @@ final class FakeRouter implements Gateway {
                     return fault(725);
                 }
                 writes++;
-                table.put(key, entry(value("NewInternalClient", body), value("NewPortMappingDescription", body), seconds));
+                table.put(
+                        key,
+                        entry(value("NewInternalClient", body), value("NewPortMappingDescription", body), seconds));
             }
         }
         return outputs == null

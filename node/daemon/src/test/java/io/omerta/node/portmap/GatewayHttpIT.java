@@ -27,7 +27,10 @@ class GatewayHttpIT {
         try {
             URI uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/");
             Gateway gateway = new DefaultGateway(loopback, loopback);
-            assertEquals(message, assertThrows(IOException.class, () -> gateway.http(uri, Map.of(), "")).getMessage());
+            assertEquals(
+                    message,
+                    assertThrows(IOException.class, () -> gateway.http(uri, Map.of(), ""))
+                            .getMessage());
         } finally {
             server.stop(0);
         }

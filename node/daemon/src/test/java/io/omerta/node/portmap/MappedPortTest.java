@@ -53,7 +53,14 @@ class MappedPortTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10.1.1.1, DOUBLE_NAT", "100.127.0.1, DOUBLE_NAT", "192.0.0.2, DOUBLE_NAT", "0.0.0.0, DOUBLE_NAT", "127.0.0.1, REFUSED", "224.0.0.1, REFUSED"})
+    @CsvSource({
+        "10.1.1.1, DOUBLE_NAT",
+        "100.127.0.1, DOUBLE_NAT",
+        "192.0.0.2, DOUBLE_NAT",
+        "0.0.0.0, DOUBLE_NAT",
+        "127.0.0.1, REFUSED",
+        "224.0.0.1, REFUSED"
+    })
     void anAddressThatNobodyCanReachIsNotPublished(String address, State state) {
         for (String protocol : List.of("UPnP", "PCP", "NAT-PMP")) {
             FakeRouter each = new FakeRouter(protocol);
@@ -74,7 +81,11 @@ class MappedPortTest {
         router.protocol = "none";
         assertEquals(State.MAPPED, refreshed().state());
         assertEquals(State.NO_ANSWER, refreshed().state());
-        assertEquals(List.of(16L, 32L, 60L, 60L), Stream.generate(() -> port.refresh(() -> false).toSeconds()).limit(4).toList());
+        assertEquals(
+                List.of(16L, 32L, 60L, 60L),
+                Stream.generate(() -> port.refresh(() -> false).toSeconds())
+                        .limit(4)
+                        .toList());
         assertTrue(port.release().orElseThrow().detail().endsWith("release of UDP port 9999 and TCP port 9999"));
     }
 
@@ -120,11 +131,17 @@ class MappedPortTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"http://192.168.1.7/a, /c", "http://192.168.1.1@192.168.1.7/, /c", "http://192.168.1.1/, http://192.168.1.7/c"})
+    @CsvSource({
+        "http://192.168.1.7/a, /c",
+        "http://192.168.1.1@192.168.1.7/, /c",
+        "http://192.168.1.1/, http://192.168.1.7/c"
+    })
     void aUrlOnAnotherHostIsNotFetched(String location, String control) {
         router.location = location;
         router.control = control;
-        assertTrue(refreshed().detail().contains("not on the router"), port.status().detail());
+        assertTrue(
+                refreshed().detail().contains("not on the router"),
+                port.status().detail());
         router.fetched.forEach(uri -> assertEquals("192.168.1.1", uri.getHost()));
     }
 
@@ -150,7 +167,9 @@ class MappedPortTest {
         Set<State> seen = EnumSet.noneOf(State.class);
         for (int i = 0; i < (protocol.equals("UPnP") ? 60 : 2_000); i++) {
             seen.add(refreshed().state());
-            assertTrue(port.status().describe().matches("[ -~]{20,300}"), port.status().describe());
+            assertTrue(
+                    port.status().describe().matches("[ -~]{20,300}"),
+                    port.status().describe());
         }
         assertTrue(seen.containsAll(Set.of(State.MAPPED, State.REFUSED)), seen.toString());
     }
@@ -161,7 +180,8 @@ class MappedPortTest {
         AtomicReference<Gateway> current = new AtomicReference<>();
         BlockingQueue<PortMapping> changes = new LinkedBlockingQueue<>();
         FakeRouter second = new FakeRouter("PCP");
-        try (PortMapper mapper = PortMapper.start(() -> Optional.ofNullable(current.get()), 9999, false, "a", changes::add)) {
+        try (PortMapper mapper =
+                PortMapper.start(() -> Optional.ofNullable(current.get()), 9999, false, "a", changes::add)) {
             assertEquals(State.NO_GATEWAY, changes.take().state());
             for (FakeRouter each : List.of(router, second)) {
                 current.set(each);
@@ -179,7 +199,8 @@ class MappedPortTest {
         String cable = "eth0\t00000000\t0A02020A\t0003\t0\t0\t100\t00000000\t0\t0\t0";
         String half = "tun0\t00000000\t0A03030A\t0003\t0\t0\t0\t00000080\t0\t0\t0";
         String vpn = "tun0\t00000000\t00000000\t0001\t0\t0\t50\t00000000\t0\t0\t0";
-        assertEquals(Optional.of(FakeRouter.ip("10.2.2.10")), DefaultGateway.inRoutes(List.of("Iface", wifi, half, cable)));
+        assertEquals(
+                Optional.of(FakeRouter.ip("10.2.2.10")), DefaultGateway.inRoutes(List.of("Iface", wifi, half, cable)));
         assertEquals(Optional.empty(), DefaultGateway.inRoutes(List.of(wifi, vpn)));
     }
 }

@@ -113,7 +113,10 @@ class MiniupnpdIT {
     }
 
     private long forwardedPorts() throws IOException {
-        return router.sh("nft list chain inet upnp prerouting_miniupnpd").lines().filter(line -> line.contains("dnat")).count();
+        return router.sh("nft list chain inet upnp prerouting_miniupnpd")
+                .lines()
+                .filter(line -> line.contains("dnat"))
+                .count();
     }
 
     private void reachFromOutside(String address) throws IOException {
@@ -133,7 +136,8 @@ class MiniupnpdIT {
     void aPortIsOpenedRestoredAfterARestartAndReleased(String protocol, String firewall) throws Exception {
         restartRouter(PUBLIC, firewall);
         assertEquals(
-                "MAPPED the router 192.168.1.1 forwards " + PUBLIC + ":9999 to port 9999 (UDP and TCP, by " + protocol + ")",
+                "MAPPED the router 192.168.1.1 forwards " + PUBLIC + ":9999 to port 9999 (UDP and TCP, by " + protocol
+                        + ")",
                 ask("start"));
         reachFromOutside(PUBLIC);
 

@@ -28,7 +28,9 @@ public final class Namespace implements AutoCloseable {
     public Process start(List<String> command) throws IOException {
         List<String> all = new ArrayList<>(List.of("nsenter", "-n", "-t", Long.toString(pid())));
         all.addAll(command);
-        Process process = new ProcessBuilder(all).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process process = new ProcessBuilder(all)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         processes.add(process);
         return process;
     }
