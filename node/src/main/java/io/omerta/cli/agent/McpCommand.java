@@ -62,6 +62,9 @@ public final class McpCommand implements Callable<Integer> {
                     "A folder, besides the built-in one, whose files and plug-ins their scenarios may use; may be repeated.")
     private List<Path> scenarios = new ArrayList<>();
 
+    @Option(names = "--programs", description = "Allow the workload \"program\". Agents can then run any command with your rights, which defeats the other limits.")
+    private boolean programs;
+
     public McpCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -102,7 +105,7 @@ public final class McpCommand implements Callable<Integer> {
             }
             folders.add(folder);
         }
-        Confinement confinement = new Confinement(folders, out);
+        Confinement confinement = new Confinement(folders, out, programs);
         if (confinement.reads(node.folder().root())) {
             throw new InvalidInputException("agents could read the keys in "
                     + node.folder().root() + "; give --out and --scenarios folders that do not hold that of the node");

@@ -117,7 +117,7 @@ final class FoundFile {
                 : to;
         String trace = writeOrShow(terminal, least, scenario, file);
         terminal.out().println("violated  " + least.violation().statement());
-        terminal.out().println("          " + least.violation().measured());
+        terminal.out().println(least.violation().measured().indent(10).stripTrailing());
         terminal.out()
                 .println("minimal   " + size(least) + ", " + (hunted > 0 ? "found after " + runs(hunted) + " and " : "")
                         + "minimised in " + (hunted > 0 ? runs : runs(runs)));

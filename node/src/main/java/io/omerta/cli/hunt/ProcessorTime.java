@@ -1,8 +1,9 @@
 package io.omerta.cli.hunt;
 
+import io.omerta.scenarios.program.ProcessPool;
 import java.time.Duration;
 
-/** Time that processors have spent on this program. What it buys does not depend on what else the machine does. */
+/** Time that processors have spent on this program and those of its scenarios. What it buys does not depend on what else the machine does. */
 final class ProcessorTime {
     private ProcessorTime() {}
 
@@ -11,7 +12,7 @@ final class ProcessorTime {
         return ProcessHandle.current()
                 .info()
                 .totalCpuDuration()
-                .map(Duration::toNanos)
+                .map(own -> own.toNanos() + ProcessPool.cpuNanos())
                 .orElseGet(System::nanoTime);
     }
 }

@@ -1,5 +1,6 @@
 package io.omerta.cli.results;
 
+import java.util.stream.Stream;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
@@ -54,7 +55,9 @@ public final class VerdictLines {
         out.println("  " + out.ansi().string(coloured(first.outcome())) + gap + statement);
         if (!heldEveryTime(first)) {
             String evidence = first.evidence().isEmpty() ? "" : " (" + first.evidence() + ")";
-            out.println(MARGIN + first.measured() + evidence);
+            String[] lines = first.measured().split("\n", -1);
+            lines[0] += evidence;
+            Stream.of(lines).forEach(line -> out.println(MARGIN + line));
         }
         if (!first.replay().isEmpty()) {
             out.println(MARGIN + "replay: " + first.replay());

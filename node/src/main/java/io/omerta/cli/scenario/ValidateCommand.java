@@ -35,7 +35,7 @@ public final class ValidateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Scenario scenario = scenarioOptions.loadWithSweep(false);
-        EarlyRefusal.check(scenario);
+        EarlyRefusal.checkWithoutPrograms(scenario);
         EarlyRefusal.checkPoints(scenario);
         SearchedSettings search = SearchedSettings.of(scenarioOptions, scenario);
         if (search != null) {

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.hunt;
 
+import io.omerta.scenarios.program.ProgramSpec;
+import java.util.function.UnaryOperator;
 import io.omerta.reports.WholeFile;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
@@ -45,8 +47,7 @@ public final class FoundScenario {
      * @param folder absolute; files are named from there
      */
     public static String text(Failing failing, String name, Path folder) {
-        return failing.draft()
-                .withFilesAt(pathsFrom(folder, failing.draft()))
+        return movedTo(folder, failing.draft())
                 .with("title", quoted("Violates " + failing.violation().id()))
                 .with(
                         "description",
@@ -71,6 +72,7 @@ public final class FoundScenario {
                 changedFiles(failing).isEmpty() ? ScenarioLoader.load(file, List.of()) : loaded(failing.draft());
         Trial again = Trial.of(written, Long.MAX_VALUE, () -> false);
         if (again == null || again.of(failing.violation().id()) == null) {
+            ProgramTrials.requireDeterministic(written, () -> false);
             throw new IllegalStateException(
                     file + " does not violate " + failing.violation().id() + " again");
         }
@@ -86,15 +88,19 @@ public final class FoundScenario {
         return Objects.requireNonNull(draft.load(), "it has been run");
     }
 
-    /** Where the files of a scenario are, seen from another folder. */
-    private static Map<String, String> pathsFrom(Path folder, ScenarioDraft draft) {
+    /** With its files named from another folder. */
+    private static ScenarioDraft movedTo(Path folder, ScenarioDraft draft) {
         Path before = draft.directory().toAbsolutePath().normalize();
         Map<String, String> paths = new TreeMap<>();
-        for (InputFile file : ShippedFiles.others(loaded(draft))) {
-            String way = folder.relativize(before.resolve(file.path())).toString();
-            paths.put(file.path(), way.isEmpty() ? "." : way);
+        UnaryOperator<String> moved = path -> {
+            String way = folder.relativize(before.resolve(path)).toString();
+            return way.isEmpty() ? "." : way;
+        };
+        Scenario scenario = loaded(draft);
+        for (InputFile file : ShippedFiles.others(scenario)) {
+            paths.put(file.path(), moved.apply(file.path()));
         }
-        return paths;
+        return ProgramSpec.occursIn(scenario) ? draft.withFilesAt(paths, moved) : draft.withFilesAt(paths);
     }
 
     private static String quoted(String text) {

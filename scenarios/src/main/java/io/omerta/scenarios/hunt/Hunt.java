@@ -1,5 +1,7 @@
 package io.omerta.scenarios.hunt;
 
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Attack;
@@ -155,6 +157,7 @@ public final class Hunt implements Experiment {
         if (alone == null || undisturbed == null) {
             return new Result(null, 0, Set.of());
         }
+        ProgramTrials.requireDeterministic(alone, trials.budget()::isOver);
         Hunt hunt = new Hunt(
                 new HuntSpace(draft, alone, undisturbed.endNanos(), moments, faults, scenario.seed()),
                 injectsFaults(alone) && !(alone.mesh().workload() instanceof SessionsSpec)
@@ -239,7 +242,15 @@ public final class Hunt implements Experiment {
     private double attempt(ScenarioDraft unseeded, long seed, ScenarioReplication.TraceWatch watch) {
         ScenarioDraft draft = unseeded.with("seed", Long.toString(seed));
         long before = trials.budget().runs();
-        Trial trial = trials.run(draft, mostEvents, watch);
+        Trial trial;
+        try {
+            trial = trials.run(draft, mostEvents, watch);
+        } catch (InvalidInputException invalid) {
+            if (ProgramSpec.of(scenario) == null) {
+                throw invalid;
+            }
+            throw new InvalidInputException(invalid.getMessage() + "\nto repeat it, run the scenario with: --replications 1 --seed " + seed + " --set 'faults=" + draft.yaml("faults") + "'", invalid);
+        }
         boolean ran = trials.budget().runs() > before;
         double value = trial == null ? 0 : judge(draft, trial);
         if (ran) {

@@ -1,5 +1,11 @@
 package io.omerta.scenarios.hunt;
 
+import io.omerta.scenarios.model.InvalidInputException;
+import java.util.Objects;
+import io.omerta.sim.network.payment.PaymentsSpec;
+import io.omerta.scenarios.program.ProgramSpec;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Scenario;
 import java.util.LinkedHashMap;
@@ -52,6 +58,8 @@ public final class Minimiser {
     private final Consumer<Failing> progress;
     private final long mostEvents;
     private final boolean keepsWork;
+    private final boolean isProgram;
+    private final boolean hasPluginWorkload;
     private final boolean isOwedToChanges;
     private final Predicate<ScenarioDraft> isAllowed;
     private Failing least;
@@ -63,6 +71,12 @@ public final class Minimiser {
         this.progress = progress;
         this.mostEvents = GROWTH * failing.events() + 1000;
         Scenario scenario = failing.draft().load();
+        this.isProgram = scenario != null && ProgramSpec.of(scenario) != null;
+        this.hasPluginWorkload = scenario != null && failing.draft().length("plugins") > 0
+                && !(scenario.subject() instanceof Subject.Mesh mesh && (mesh.workload() instanceof SessionsSpec || mesh.workload() instanceof PaymentsSpec));
+        if (scenario != null) {
+            ProgramTrials.requireDeterministic(scenario, trials.budget()::isOver);
+        }
         this.isAllowed = scenario == null || faults.isDefault()
                 ? draft -> true
                 : draft -> {
@@ -101,12 +115,12 @@ public final class Minimiser {
 
     private void takeAway() {
         for (String list : least.draft().lists()) {
-            if (!isKept(list)) {
+            if (!isKept(list) && !isOfPlugin(list)) {
                 shorten(list);
             }
         }
         for (String key : least.draft().keys()) {
-            if (!isKept(key) && least.draft().has(key)) {
+            if (!isKept(key) && !isInsidePluginKey(key) && least.draft().has(key)) {
                 attempt(least.draft().without(key), least.events());
             }
         }
@@ -119,14 +133,23 @@ public final class Minimiser {
         renumberNodes();
     }
 
-    /** Nothing tells which keys of a plug-in are parameters of its protocol, so all count as such. */
     private boolean isFixed(String place) {
         return FIXED.matcher(place).matches()
-                || (place.startsWith("workload.") && least.draft().length("plugins") > 0);
+                || isOfPlugin(place);
+    }
+
+    /** Nothing tells which keys of a plug-in's workload are parameters of its protocol, so all count as such. */
+    private boolean isOfPlugin(String place) {
+        return hasPluginWorkload && place.startsWith("workload.");
+    }
+
+    /** Removing a part of a key's value would neither keep it nor reset it to its default. */
+    private boolean isInsidePluginKey(String place) {
+        return isOfPlugin(place) && !place.matches("workload\\.[^.\\[]+");
     }
 
     private boolean isKept(String place) {
-        return KEPT.matcher(place).matches() || keepsWork && WORK.matcher(place).matches();
+        return KEPT.matcher(place).matches() || (isProgram && place.startsWith("workload")) || keepsWork && WORK.matcher(place).matches();
     }
 
     /** Takes elements out of a list, many at once as long as that does. */
@@ -176,7 +199,10 @@ public final class Minimiser {
             next++;
         }
         if (!names.isEmpty()) {
-            attempt(least.draft().renaming(names), least.events());
+            ScenarioDraft renamed = least.draft().renaming(names);
+            if (!(isProgram || hasPluginWorkload) || Objects.equals(renamed.yaml("workload"), least.draft().yaml("workload"))) {
+                attempt(renamed, least.events());
+            }
         }
     }
 
@@ -204,10 +230,18 @@ public final class Minimiser {
      * @return null if it is not valid, if the property holds, or if the budget is spent
      */
     private @Nullable Failing failing(ScenarioDraft draft, String property, long mostEvents) {
-        Trial trial = trials.run(draft, mostEvents);
+        Trial trial;
+        try {
+            trial = trials.run(draft, mostEvents);
+        } catch (InvalidInputException invalid) {
+            if (isProgram) {
+                return null; // it may need the nodes that were removed
+            }
+            throw invalid;
+        }
         Trial.Violation violation = trial == null ? null : trial.of(property);
         return trial == null
-                        || violation == null
+                        || violation == null || (isProgram && !ProgramTrials.isSameFailure(least.violation(), violation))
                         || isOwedToChanges && !trials.isOwedToChanges(draft, property, mostEvents)
                 ? null
                 : new Failing(draft, violation, trial.events());

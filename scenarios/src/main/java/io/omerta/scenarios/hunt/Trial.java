@@ -1,5 +1,8 @@
 package io.omerta.scenarios.hunt;
 
+import java.util.concurrent.CancellationException;
+import io.omerta.scenarios.program.ProgramModel;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Trial(List<Violation> violated, long events, String trace, long endNanos, Coverage coverage) {
     /** Stands for the property that a run comes to its end. */
-    public static final String FAILURE = "runs-to-its-end";
+    public static final String FAILURE = ProgramModel.COMPLETES;
 
     private static final RunCommandLine COMMAND = new RunCommandLine(List.of(), "", "", List.of());
 
@@ -95,6 +98,11 @@ public record Trial(List<Violation> violated, long events, String trace, long en
                     }
 
                     @Override
+                    public boolean comparesProgram() {
+                        return watch.comparesProgram();
+                    }
+
+                    @Override
                     public void watchNetwork(Network network) {
                         watch.watchNetwork(network);
                     }
@@ -115,14 +123,14 @@ public record Trial(List<Violation> violated, long events, String trace, long en
             if (HeapWatch.lacksMemory(failure)) {
                 throw new InconclusiveRun("a run ran out of memory; " + HeapWatch.remedy(), failure);
             }
-            if (executed.get() > mostEvents) {
+            if (executed.get() > mostEvents || (ProgramSpec.of(scenario) != null && isOver.getAsBoolean())) {
                 return null;
             }
             String what =
                     String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
             return new Trial(
                     List.of(new Violation(FAILURE, "every run completes", what)), executed.get(), "", 0, Coverage.NONE);
-        } catch (InconclusiveRun nothing) {
+        } catch (InconclusiveRun | CancellationException nothing) {
             return null;
         }
         long events = executed.get();

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import java.util.function.UnaryOperator;
 import io.omerta.scenarios.load.override.Change;
 import io.omerta.scenarios.load.override.Place;
 import io.omerta.scenarios.load.yaml.YamlReader;
@@ -200,8 +201,17 @@ public final class ScenarioDraft {
      * of a workload whose plug-in is a folder of that name.
      */
     public ScenarioDraft withFilesAt(Map<String, String> paths) {
-        return replacing(
-                scalar -> paths.containsKey(scalar.text()) && isPath(scalar) ? paths.get(scalar.text()) : null);
+        return replacing(newPaths(paths));
+    }
+
+    /** The same for a scenario with programs, whose working directories move instead of their files. */
+    public ScenarioDraft withFilesAt(Map<String, String> paths, UnaryOperator<String> directories) {
+        Path base = directory().resolve(Objects.requireNonNullElse(value("workload.directory"), "."));
+        return new ScenarioDraft(folder, new ProgramPaths(base, directories, node -> replaced(node, newPaths(paths))).moved("", root));
+    }
+
+    private Function<Scalar, @Nullable String> newPaths(Map<String, String> paths) {
+        return scalar -> paths.containsKey(scalar.text()) && isPath(scalar) ? paths.get(scalar.text()) : null;
     }
 
     @SuppressWarnings("ReferenceEquality") // equal texts stand in several places

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run;
 
+import io.omerta.scenarios.program.ProgramSpec;
+import io.omerta.scenarios.program.Supervision;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.model.AgentServices;
@@ -38,6 +40,12 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
 
         /** Called before a replication with a network starts, to observe its nodes. */
         default void watchNetwork(Network network) {}
+
+        /** Whether a program is checked for determinism although no report is written. */
+        @API(status = API.Status.INTERNAL)
+        default boolean comparesProgram() {
+            return false;
+        }
 
         /** False if nobody will look at the charts, which cost more than a short run. */
         default boolean needsCharts() {
@@ -92,9 +100,9 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
             context.executed(events);
             context.checkCancelled();
         };
-        // One event may be a day of a whole society, or the wait for a language model.
+        // One event may be a day of a whole society, or the wait for a language model or a program.
         if (drawn.subject() instanceof Subject.Economy
-                || !AgentServices.agentsOf(drawn).isEmpty()) {
+                || ProgramSpec.of(drawn) != null || !AgentServices.agentsOf(drawn).isEmpty()) {
             trace.atEvents(report);
         } else {
             trace.atMarks(report);
@@ -104,7 +112,7 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
             watch.watchNetwork(mesh.network());
         }
         try (AutoCloseable watching = watch.watch(index, kernel)) {
-            model.run();
+            model.run(supervision(index));
         }
         context.executed(trace.events());
         return new ReplicationFindings(
@@ -118,5 +126,12 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
                 model.undone(),
                 model.model().highlights(),
                 model.notices());
+    }
+
+    private Supervision supervision(int index) {
+        if (watch.comparesProgram()) {
+            return Supervision.COMPARED;
+        }
+        return watch.needsCharts() ? Supervision.of(scenario, index) : Supervision.NONE;
     }
 }

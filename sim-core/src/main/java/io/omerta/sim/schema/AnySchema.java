@@ -7,7 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Keys with values of any form, kept as they are: what they may be is declared where they are put. */
-public record AnySchema() implements SchemaNode<YamlNode.Mapping> {
+public record AnySchema(String summary, String example) implements SchemaNode<YamlNode.Mapping> {
+    /** For changes to a scenario. */
+    public AnySchema() {
+        this("a mapping of dotted keys to values", "{network.nodes: 100}");
+    }
+
     @Override
     public @Nullable Bound<YamlNode.Mapping> read(YamlNode node, Reading reading) {
         if (!(node instanceof YamlNode.Mapping mapping)) {
@@ -35,13 +40,5 @@ public record AnySchema() implements SchemaNode<YamlNode.Mapping> {
         return JsonObject.type("object");
     }
 
-    @Override
-    public String summary() {
-        return "a mapping of dotted keys to values";
-    }
-
-    @Override
-    public String example() {
-        return "{network.nodes: 100}";
-    }
+    
 }

@@ -12,4 +12,9 @@ import java.util.List;
 public interface Extension<T> {
     /** The kinds that it adds: each with its name, what it is, and its keys. */
     List<UnionSchema.Kind<? extends T>> kinds();
+
+    /** Whether another extension's kind replaces one of the same name here. A new built-in kind must not break older plug-ins. */
+    default boolean yieldsItsNames() {
+        return false;
+    }
 }

@@ -67,16 +67,18 @@ public final class Extensions {
     private <T, E extends Extension<T>> Map<String, UnionSchema.Kind<? extends T>> load(Class<E> point) {
         Map<String, UnionSchema.Kind<? extends T>> kinds = new LinkedHashMap<>();
         Map<String, Class<?>> owners = new LinkedHashMap<>();
-        for (E extension : instances(point)) {
+        List<E> extensions = instances(point);
+        extensions.sort(Comparator.comparing(Extension::yieldsItsNames));
+        for (E extension : extensions) {
             for (UnionSchema.Kind<? extends T> kind : kindsOf(extension)) {
                 Class<?> other = owners.putIfAbsent(kind.id(), extension.getClass());
-                if (other != null) {
+                if (other != null && !extension.yieldsItsNames()) {
                     throw new Unusable(
                             "two extensions declare \"" + kind.name() + "\": " + described(other) + " and "
                                     + described(extension.getClass()) + "; rename or remove one of them",
                             null);
                 }
-                kinds.put(kind.id(), kind);
+                kinds.putIfAbsent(kind.id(), kind);
             }
         }
         declarers.put(point, owners);

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load.plugin;
 
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
@@ -21,12 +22,19 @@ public final class PluginFolder {
      * folders are left out, and so are those of results, which hold copies of the plug-in.
      */
     public static List<Path> files(Path folder) throws IOException {
+        List<Path> files = walk(folder, below -> false, Integer.MAX_VALUE);
+        boolean hasSources = files.stream().anyMatch(PluginFolder::isSource);
+        return files.stream().filter(file -> !hasSources || isSource(file)).sorted().toList();
+    }
+
+    /** Up to {@code most} files of any kind, unsorted, also leaving out the folders that {@code skips} accepts. */
+    public static List<Path> walk(Path folder, Predicate<Path> skips, int most) throws IOException {
         List<Path> files = new ArrayList<>();
         Files.walkFileTree(
                 folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
                     @Override
                     public FileVisitResult preVisitDirectory(Path below, BasicFileAttributes attributes) {
-                        return !below.equals(folder) && isApart(below)
+                        return !below.equals(folder) && (isApart(below) || skips.test(below))
                                 ? FileVisitResult.SKIP_SUBTREE
                                 : FileVisitResult.CONTINUE;
                     }
@@ -34,9 +42,7 @@ public final class PluginFolder {
                     @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                         if (attributes.isRegularFile()) {
-                            files.add(file);
-                        }
-                        return FileVisitResult.CONTINUE;
+                            files.add(file); } return files.size() < most ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
                     }
 
                     @Override
@@ -47,11 +53,7 @@ public final class PluginFolder {
                         throw failure;
                     }
                 });
-        boolean hasSources = files.stream().anyMatch(PluginFolder::isSource);
-        return files.stream()
-                .filter(file -> !hasSources || isSource(file))
-                .sorted()
-                .toList();
+        return files;
     }
 
     static boolean isSource(Path file) {

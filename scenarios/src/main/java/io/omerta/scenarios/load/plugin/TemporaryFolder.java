@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Room for the classes of a plug-in, which goes when the program ends. */
-final class TemporaryFolder {
+/** Room for the classes of a plug-in or a copy of a program, which goes when the JVM ends. */
+public final class TemporaryFolder {
     private TemporaryFolder() {}
 
-    static Path create() throws IOException {
+    public static Path create() throws IOException {
         Path folder = Files.createTempDirectory("omerta-plugin-");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder)));
         return folder;

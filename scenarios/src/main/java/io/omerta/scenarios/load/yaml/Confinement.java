@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scenarios folders that the user vouches for: their files are read and their plug-ins run
  * @param results folder whose files are read. Its plug-ins are not run, since the other one decides what is written there
+ * @param programs whether a scenario may start any command as its workload
  */
-public record Confinement(List<Path> scenarios, Path results) {
+public record Confinement(List<Path> scenarios, Path results, boolean programs) {
+    private static final String PROGRAMS = "omerta.confined.programs";
     private static final String RESULTS = "omerta.confined.results";
     private static final String SCENARIOS = "omerta.confined.scenarios.";
     private static final @Nullable Confinement OF_PROCESS = ofProperties();
@@ -23,6 +25,17 @@ public record Confinement(List<Path> scenarios, Path results) {
     public Confinement {
         scenarios = scenarios.stream().map(Path::toAbsolutePath).toList();
         results = results.toAbsolutePath();
+    }
+
+    /** Without programs. */
+    public Confinement(List<Path> scenarios, Path results) {
+        this(scenarios, results, false);
+    }
+
+    /** Why this process starts no program of a scenario; nothing if it may. No folder is exempt, since any command can be set. */
+    public static Optional<String> againstPrograms() {
+        return Optional.ofNullable(OF_PROCESS).filter(confined -> !confined.programs)
+                .map(confined -> "agents start programs only if their owner allows it with \"omerta mcp --programs\"");
     }
 
     /** Whether this process is confined. */
@@ -36,6 +49,7 @@ public record Confinement(List<Path> scenarios, Path results) {
         for (int index = 0; index < scenarios.size(); index++) {
             options.add("-D" + SCENARIOS + index + "=" + scenarios.get(index));
         }
+        options.add("-D" + PROGRAMS + "=" + programs);
         return options;
     }
 
@@ -48,7 +62,7 @@ public record Confinement(List<Path> scenarios, Path results) {
         while (System.getProperty(SCENARIOS + scenarios.size()) != null) {
             scenarios.add(Path.of(System.getProperty(SCENARIOS + scenarios.size())));
         }
-        return new Confinement(scenarios, Path.of(results));
+        return new Confinement(scenarios, Path.of(results), Boolean.getBoolean(PROGRAMS));
     }
 
     /** Why this process does not read a file, whether that is there or not; nothing if it may. */

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run.execute;
 
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
@@ -19,6 +20,12 @@ public final class EarlyRefusal {
      * @throws InvalidInputException if it names a metric that it does not measure, or its swarm draws what does not go together
      */
     public static void check(Scenario scenario) {
+        ProgramSpec.declare(scenario);
+        checkWithoutPrograms(scenario);
+    }
+
+    /** The same without starting a program, whose own metrics and properties then go unchecked. */
+    public static void checkWithoutPrograms(Scenario scenario) {
         UnmeasuredMetric.refuse(scenario);
         if (scenario.variants().isEmpty()) {
             checkDraws(scenario, scenario.name());
@@ -35,7 +42,7 @@ public final class EarlyRefusal {
         Sweep sweep = scenario.sweep();
         for (Variant point : sweep == null || sweep.sensitivity() != null ? List.<Variant>of() : sweep.points()) {
             try {
-                check(point.scenario());
+                checkWithoutPrograms(point.scenario());
             } catch (InvalidInputException wrong) {
                 throw new InvalidInputException(
                         "at the point " + point.name() + " of the sweep:\n" + wrong.getMessage(), wrong);

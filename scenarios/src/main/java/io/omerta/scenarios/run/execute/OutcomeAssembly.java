@@ -270,6 +270,7 @@ public final class OutcomeAssembly {
         LongFunction<String> replay = seed -> context.command().ofReplication(part.variant(), seed);
         List<Verdict> verdicts = new ArrayList<>(study.verdicts(replay));
         List<Verdict> ofPlugins = PluginCheck.of(part.scenario(), part.findings());
+        ofPlugins.forEach(own -> verdicts.removeIf(verdict -> verdict.id().equals(own.id())));
         verdicts.addAll(ofPlugins);
         ExpectationVerdict expectations = new ExpectationVerdict(
                 byName(metrics),

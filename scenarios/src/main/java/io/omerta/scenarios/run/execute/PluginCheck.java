@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.execute;
 
+import io.omerta.scenarios.program.ProgramModel;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.ScenarioReplication;
@@ -13,15 +15,32 @@ import java.util.List;
 
 /**
  * Runs the first replication of a scenario with plug-ins once more: one that asks a clock, or goes through a hash table of objects
- * in its order, gives another trace. A run of a single replication is spared, since whoever repeats it sees the same.
+ * in its order, gives another trace. A run of a single replication is spared, since whoever repeats it sees the same. A program
+ * has been compared with a second process already.
  */
 final class PluginCheck {
     private PluginCheck() {}
 
     /** One verdict, or none where there is nothing to check. */
     static List<Verdict> of(Scenario scenario, List<ReplicationFindings> findings) {
+        for (ReplicationFindings replication : ProgramSpec.of(scenario) == null ? List.<ReplicationFindings>of() : findings) {
+            for (ReplicationFindings.Check check : replication.checks()) {
+                if (check.id().equals(ProgramModel.REPEATS) && !(check.held() && hasPlugins(scenario) && findings.size() > 1)) {
+                    return List.of(new Verdict(check.id(), "always", check.statement(), check.held() ? Outcome.HELD : Outcome.VIOLATED,
+                            "in replication " + replication.trace().index() + ", " + check.measured(), "", ""));
+                }
+            }
+        }
+        return rerun(scenario, findings);
+    }
+
+    private static boolean hasPlugins(Scenario scenario) {
+        return ScenarioDraft.of(scenario).length("plugins") > 0;
+    }
+
+    private static List<Verdict> rerun(Scenario scenario, List<ReplicationFindings> findings) {
         if (findings.size() < 2
-                || ScenarioDraft.of(scenario.resolvedYaml(), Path.of("")).length("plugins") == 0) {
+                || !hasPlugins(scenario)) {
             return List.of();
         }
         String first = findings.get(0).trace().sha256();

@@ -1,5 +1,8 @@
 package io.omerta.scenarios.run.folder;
 
+import java.util.Objects;
+import io.omerta.scenarios.program.ProgramSpec;
+import java.util.function.UnaryOperator;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.load.plugin.PluginContent;
@@ -33,6 +36,9 @@ public final class RunInputs {
     /** Names in the scenario to names below the folder of the run. */
     private final Map<String, String> names = new LinkedHashMap<>();
 
+    /** Working directories of programs, as the scenario names them, to their paths from the folder of the run. */
+    private final Map<String, String> workingDirectories = new LinkedHashMap<>();
+
     private RunInputs(Scenario scenario, Path run) {
         this.scenario = scenario;
         this.run = run;
@@ -50,7 +56,11 @@ public final class RunInputs {
      */
     static RunInputs keep(Scenario scenario, Path run) throws IOException {
         RunInputs inputs = new RunInputs(scenario, run);
-        inputs.placeProtocols();
+        if (ProgramSpec.occursIn(scenario)) {
+            inputs.placeAsTree();
+        } else {
+            inputs.placeProtocols();
+        }
         for (InputFile file : ShippedFiles.others(scenario)) {
             PluginContent plugin = new PluginContent(inputs.directory().resolve(file.path()), scenario.folder());
             if (plugin.isFolder()) {
@@ -77,6 +87,31 @@ public final class RunInputs {
                 .forEach(file ->
                         lines.append("\n# ").append(file.path()).append(' ').append(file.sha256()));
         return lines.toString();
+    }
+
+    /** A program finds its files by relative paths, so all keep their places below their common folder. */
+    private void placeAsTree() throws IOException {
+        List<String> files = ShippedFiles.others(scenario).stream().map(InputFile::path).toList();
+        ScenarioDraft.of(scenario).withFilesAt(Map.of(), name -> workingDirectories.computeIfAbsent(name, any -> absolute(name).toString()));
+        Path root = Stream.concat(files.stream().map(file -> absolute(file).resolveSibling("")), workingDirectories.keySet().stream().map(this::absolute))
+                .reduce(RunInputs::commonFolder).orElse(directory());
+        UnaryOperator<String> copy = name -> Path.of(FOLDER, "files").resolve(root.relativize(absolute(name))).toString();
+        files.forEach(file -> names.put(file, copy.apply(file)));
+        // A program without recorded files can only run where it is.
+        if (ProgramSpec.recordsFiles(scenario)) {
+            workingDirectories.replaceAll((name, original) -> copy.apply(name));
+            for (String below : workingDirectories.values()) {
+                Files.createDirectories(run.resolve(below));
+            }
+        }
+    }
+
+    private Path absolute(String name) {
+        return directory().resolve(name).toAbsolutePath().normalize();
+    }
+
+    private static Path commonFolder(Path one, Path other) {
+        return other.startsWith(one) ? one : commonFolder(Objects.requireNonNull(one.getParent()), other);
     }
 
     /** An import is looked for along the path of the file that imports: where there is one, protocols keep their paths. */
@@ -107,6 +142,9 @@ public final class RunInputs {
         Path copy = run.resolve(names.computeIfAbsent(name, this::free));
         Files.createDirectories(copy.resolveSibling(""));
         Files.write(copy, content);
+        if (Files.isExecutable(directory().resolve(name))) {
+            copy.toFile().setExecutable(true, false);
+        }
     }
 
     /** A name for a file that no other has: two folders may have one of the same name. */
@@ -148,6 +186,9 @@ public final class RunInputs {
 
     /** The scenario with every default written out, which names the copies: they are found relative to the run's folder. */
     String scenarioText() {
+        if (!workingDirectories.isEmpty()) {
+            return ScenarioDraft.of(scenario).withFilesAt(names, name -> workingDirectories.getOrDefault(name, name)).text();
+        }
         return names.isEmpty()
                 ? scenario.resolvedYaml()
                 : ScenarioDraft.of(scenario.resolvedYaml(), directory())

@@ -1,5 +1,8 @@
 package io.omerta.scenarios.run.model;
 
+import io.omerta.scenarios.program.ProgramModel;
+import io.omerta.scenarios.program.ProgramSpec;
+import io.omerta.scenarios.program.Supervision;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.kernel.EventKernel;
@@ -32,7 +35,16 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
 
     /** @param agents what they share with those of other replications */
     public ScenarioModel(Scenario scenario, long seed, EventKernel kernel, AgentServices agents) {
+        this(scenario, seed, kernel, agents, true);
+    }
+
+    /** @param mayStartProgram false for a model that is only asked what it measures */
+    ScenarioModel(Scenario scenario, long seed, EventKernel kernel, AgentServices agents, boolean mayStartProgram) {
         super(KernelSimulator.create("seed " + seed, kernel));
+        ProgramSpec program = ProgramSpec.of(scenario);
+        if (program != null && mayStartProgram) {
+            program.declare(scenario.mesh().network().nodes().count());
+        }
         RandomStreams streams = new RandomStreams(seed);
         this.scenario = scenario;
         this.kernel = kernel;
@@ -55,6 +67,19 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
      * @throws io.omerta.sim.kernel.SimulationFailure if an event fails
      */
     public void run() throws SimRuntimeException {
+        run(Supervision.NONE);
+    }
+
+    /** The same, saying how to watch the workload if it is a program. */
+    public void run(Supervision supervision) {
+        if (model instanceof MeshModel mesh && mesh.workload() instanceof ProgramModel program) {
+            program.host(supervision, this::simulate);
+        } else {
+            simulate();
+        }
+    }
+
+    private void simulate() {
         long end = scenario.durationNanos() == null
                 ? LATEST_END_NANOS
                 : Math.min(scenario.durationNanos(), LATEST_END_NANOS);

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.model;
 
+import java.util.Optional;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.load.ScenarioText;
 import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.model.Attack.Claim;
@@ -53,7 +55,7 @@ public final class UnmeasuredMetric {
         for (Variant variant : scenario.variants()) {
             if (variant.name().equals(figure.variant()) || variant.name().equals(figure.less())) {
                 Set<String> measured = measured(variant.scenario());
-                if (!measured.contains(figure.metric())) {
+                if (isUnknown(variant.scenario(), figure.metric(), measured)) {
                     throw refusal(scenario, figure.metric(), "the figure \"" + figure.id() + "\"", measured);
                 }
             }
@@ -69,10 +71,15 @@ public final class UnmeasuredMetric {
     public static void refuse(Scenario scenario, List<String> metrics, String place) {
         Set<String> measured = measured(scenario);
         for (String metric : metrics) {
-            if (!measured.contains(metric)) {
+            if (isUnknown(scenario, metric, measured)) {
                 throw refusal(scenario, metric, place, measured);
             }
         }
+    }
+
+    /** A program that has not been asked may declare any metric. */
+    private static boolean isUnknown(Scenario scenario, String metric, Set<String> measured) {
+        return !measured.contains(metric) && !(metric.startsWith(ProgramSpec.TYPE + ".") && ProgramSpec.isUndeclared(scenario));
     }
 
     private static void refuseIn(Scenario scenario) {
@@ -86,13 +93,13 @@ public final class UnmeasuredMetric {
         Map<String, String> units = units(scenario);
         Set<String> measured = units.keySet();
         named.forEach((metric, place) -> {
-            if (!measured.contains(metric)) {
+            if (isUnknown(scenario, metric, measured)) {
                 throw refusal(scenario, metric, place, measured);
             }
         });
         for (Expectation expectation : scenario.expectations()) {
             try {
-                expectation.in(String.valueOf(units.get(expectation.metric())));
+                Optional.ofNullable(units.get(expectation.metric())).ifPresent(expectation::in);
             } catch (InvalidInputException otherDimension) {
                 throw ScenarioText.refusal(
                         scenario, expectation.metric(), String.valueOf(otherDimension.getMessage()), "");
@@ -152,7 +159,7 @@ public final class UnmeasuredMetric {
                 .filter(Attack.Property.class::isInstance)
                 .map(Claim::id)
                 .toList();
-        if (!properties.isEmpty()) {
+        if (!properties.isEmpty() && !ProgramSpec.isUndeclared(scenario)) {
             refuseProperties(scenario, properties, "\"attack\"", checked(scenario));
         }
     }
@@ -169,6 +176,7 @@ public final class UnmeasuredMetric {
                 : scenario.variants().stream().map(Variant::scenario).toList();
         Set<String> judged = new TreeSet<>();
         for (Scenario alternative : properties.isEmpty() ? List.<Scenario>of() : alternatives) {
+            ProgramSpec.declare(alternative);
             judged.addAll(checked(alternative));
             alternative.expectations().forEach(expectation -> judged.add(expectation.id()));
             if (alternative.attack() != null) {
@@ -204,7 +212,7 @@ public final class UnmeasuredMetric {
         Set<String> measured = new TreeSet<>();
         scenario.variants().forEach(variant -> measured.addAll(measured(variant.scenario())));
         for (String metric : comparison.metrics()) {
-            if (!measured.contains(metric)) {
+            if (isUnknown(scenario, metric, measured)) {
                 throw refusal(scenario, metric, "\"compare\"", measured);
             }
         }
@@ -226,7 +234,7 @@ public final class UnmeasuredMetric {
     /** One that has not run, and is not going to. */
     public static ScenarioModel model(Scenario scenario) {
         return new ScenarioModel(
-                scenario, scenario.seed(), new PrimitiveKernel(scenario.queue()), AgentServices.recorded(scenario));
+                scenario, scenario.seed(), new PrimitiveKernel(scenario.queue()), AgentServices.recorded(scenario), false);
     }
 
     private static InvalidInputException refusal(

@@ -129,6 +129,9 @@ public final class ReplicationView {
                             : OptionalLong.empty(),
                     recording);
         } catch (SimulationFailure failure) {
+            if (failure.getCause() instanceof InvalidInputException invalid) {
+                throw invalid;
+            }
             if (!isPlugin || failure.getCause() instanceof VirtualMachineError) {
                 throw failure;
             }

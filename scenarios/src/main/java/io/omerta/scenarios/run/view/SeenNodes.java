@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run.view;
 
+import io.omerta.scenarios.program.Body;
 import io.omerta.reports.view.Recording;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
@@ -36,6 +37,9 @@ record SeenNodes(Network network, Recording recording) implements Consumer<NodeS
             return "";
         }
         Object body = message.body();
+        if (body instanceof Body) {
+            return "sent at " + VirtualTime.format(message.sentNanos()) + "\n" + body;
+        }
         boolean isReadable = body instanceof Record
                 || body instanceof CharSequence
                 || body instanceof Number

@@ -1,0 +1,255 @@
+package io.omerta.scenarios.program;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import io.omerta.sim.record.Highlights;
+import java.util.stream.IntStream;
+import io.omerta.sim.network.workload.Invariant;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import io.omerta.sim.network.Network;
+import io.omerta.sim.network.NodeLifecycle;
+import io.omerta.sim.study.Notice;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.omerta.sim.stats.Observation;
+import java.util.Optional;
+import io.omerta.sim.network.overlay.Overlay;
+import io.omerta.sim.study.Panel;
+import io.omerta.sim.study.Records;
+import io.omerta.sim.study.ReplicationFindings;
+import io.omerta.sim.study.ReplicationModel;
+import java.util.Set;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import io.omerta.sim.network.workload.WorkloadContext;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+/** Passes the events of one replication to a program and carries out its effects. */
+public final class ProgramModel implements ReplicationModel, NodeLifecycle {
+    /** The property that the program neither exits nor hangs. */
+    public static final String COMPLETES = "runs-to-its-end";
+
+    /** The property that it is deterministic, which plug-ins have under the same id. */
+    public static final String REPEATS = "plugins-repeat";
+
+    private static final int NO_NODE = -1;
+    private static final int PENDING_MAX = 5_000_000;
+    private static final int WARNINGS_MAX = 20;
+    private static final byte[] NO_BODY = {};
+
+    private final ProgramSpec spec;
+    private final Declaration declaration;
+    private final WorkloadContext context;
+    private final Network network;
+    private final ProgramTimers timers;
+    private final Map<String, Integer> messageKinds = new LinkedHashMap<>();
+    private final Map<String, Samples> metrics = new LinkedHashMap<>();
+    private final Map<String, Invariant> invariants = new LinkedHashMap<>();
+    private final Set<Notice> warnings = new LinkedHashSet<>();
+    private final StringBuilder event = new StringBuilder();
+    private @Nullable Dialogue dialogue;
+    private String failure = "";
+
+    ProgramModel(ProgramSpec spec, Declaration declaration, WorkloadContext context) {
+        this.spec = spec;
+        this.declaration = declaration;
+        this.context = context;
+        this.network = context.network();
+        this.timers = new ProgramTimers(network, this::onWake);
+        for (String type : declaration.messages()) {
+            String fields = ",\"type\":" + quoted(type) + ",\"body\":";
+            messageKinds.put(type, network.messageKind(type, (to, from, hash, bytes, body) -> {
+                begin("message", to).append(",\"from\":").append(from).append(fields);
+                step(to, ((Body) Objects.requireNonNull(body)).json);
+            }));
+        }
+        declaration.metrics().forEach((name, unit) -> metrics.put(name, new Samples(name, unit)));
+        declaration.checks().forEach((id, statement) -> invariants.put(id, new Invariant(network, id, statement)));
+        network.addLifecycle(this);
+    }
+
+    /** Holds a process from {@code reset} to {@code end}, while {@code simulation} starts this model and executes its events. */
+    public void host(Supervision supervision, Runnable simulation) {
+        try (Dialogue opened = new Dialogue(spec, supervision)) {
+            dialogue = opened;
+            long seed = context.streams().stream("program").nextLong() >>> 11; // exact as a double
+            if (!opened.reset(seed, network.nodes()).equals(declaration)) {
+                throw opened.refusal(new InvalidAnswer("the declaration differs from that of an earlier reset; it may depend only on \"nodes\" and \"settings\""));
+            }
+            simulation.run();
+            event.setLength(0);
+            event.append("{\"event\":\"end\",\"now\":").append(network.kernel().now());
+            step(NO_NODE, NO_BODY);
+        }
+    }
+
+    @Override
+    public void start() {
+        IntStream.range(0, network.nodes()).forEach(this::onRestart);
+    }
+
+    @Override
+    public void onRestart(int node) {
+        begin("start", node).append(",\"name\":").append(quoted(network.population().id(node)));
+        Overlay overlay = context.overlay();
+        int degree = overlay.degree(node);
+        if (!overlay.isComplete()) {
+            event.append(IntStream.range(0, degree).mapToObj(i -> Integer.toString(overlay.neighbour(node, i)))
+                    .collect(Collectors.joining(",", ",\"neighbours\":[", "]")));
+        }
+        step(node, NO_BODY);
+    }
+
+    @Override
+    public void onCrash(int node, boolean durableStateLost) {
+        timers.forget(node);
+        begin("crash", node).append(",\"disk_lost\":").append(durableStateLost);
+        step(node, NO_BODY);
+    }
+
+    private void onWake(int node, long id) {
+        begin("wake", node);
+        if (id != ProgramTimers.NO_ID) {
+            event.append(",\"id\":").append(id);
+        }
+        step(node, NO_BODY);
+    }
+
+    private StringBuilder begin(String name, int node) {
+        event.setLength(0);
+        return event.append("{\"event\":\"").append(name).append("\",\"node\":").append(node).append(",\"now\":").append(network.clockNanos(node));
+    }
+
+    /** Text as a JSON string. */
+    public static String quoted(String text) {
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+    }
+
+    /** Completes the event with a body, sends it and applies the answer. */
+    private void step(int node, byte[] body) {
+        if (finished()) {
+            return;
+        }
+        byte[] head = event.toString().getBytes(StandardCharsets.UTF_8);
+        byte[] line = Arrays.copyOf(head, head.length + body.length + 2);
+        System.arraycopy(body, 0, line, head.length, body.length);
+        line[line.length - 2] = '}';
+        line[line.length - 1] = '\n';
+        Dialogue program = Objects.requireNonNull(dialogue, "a program runs only within host()");
+        try {
+            for (Effect effect : program.ask(line)) {
+                apply(node, effect);
+            }
+            if (network.kernel().pending() > PENDING_MAX) {
+                throw new InvalidAnswer("more than 5,000,000 messages and timers are pending, the limit; look for a message that every receiver forwards again");
+            }
+        } catch (InvalidAnswer wrong) {
+            throw program.refusal(wrong);
+        } catch (NoAnswer ended) {
+            failure = String.format(Locale.ROOT, "first at %.6f s: %s", network.kernel().now() / 1e9, ended.getMessage());
+            metrics.values().forEach(Samples::clear); // a part of a run would bias the means
+            network.kernel().stop();
+        }
+    }
+
+    private void apply(int node, Effect effect) {
+        switch (effect.kind()) {
+            case DECLARE -> throw new InvalidAnswer("\"declare\" is allowed only in the answer to a reset");
+            case SEND -> send(running(node, effect), effect);
+            case WAKE -> timers.start(running(node, effect), effect);
+            case CANCEL -> timers.cancel(running(node, effect), effect);
+            case BUSY -> network.busy(running(node, effect), effect.nanos("for"));
+            case STATE -> {
+                String detail = effect.detail();
+                network.reportState(present(node, effect), effect.text("name"), () -> detail);
+            }
+            case SAMPLE -> Declaration.find(metrics, effect.text("name"), "metrics").add(network.kernel().now(), node, effect.number("value"));
+            case CHECK -> {
+                String detail = effect.detail();
+                Declaration.find(invariants, effect.text("id"), "checks").require(effect.flag("ok"), () -> detail.isEmpty() ? place(node) : Excerpt.of(detail));
+            }
+            case WARN -> warn(Excerpt.of(effect.text("text")), effect.has("unanimous") && effect.flag("unanimous"));
+        }
+    }
+
+    private String place(int node) {
+        return node == NO_NODE ? "at the end" : "at " + network.population().id(node);
+    }
+
+    private static int present(int node, Effect effect) {
+        if (node == NO_NODE) {
+            throw new InvalidAnswer("\"" + effect.kind() + "\" cannot follow the end of the run; allowed: sample, check, warn");
+        }
+        return node;
+    }
+
+    private int running(int node, Effect effect) {
+        if (!network.isUp(present(node, effect))) {
+            throw new InvalidAnswer("a crashed node cannot do \"" + effect.kind() + "\"; allowed: state, sample, check, warn");
+        }
+        return node;
+    }
+
+    private void send(int from, Effect send) {
+        int to = (int) send.integer("to", "a node", network.nodes() - 1L);
+        int kind = Declaration.find(messageKinds, send.text("type"), "messages");
+        Body body = send.body();
+        int bytes = send.has("bytes") ? (int) send.integer("bytes", "a whole number", Integer.MAX_VALUE) : body.json.length;
+        network.send(from, to, kind, bytes, body.hash(), body);
+    }
+
+    private void warn(String text, boolean unanimous) {
+        if (warnings.size() < WARNINGS_MAX) {
+            warnings.add(new Notice(text, text, unanimous));
+        }
+    }
+
+    @Override
+    public boolean finished() {
+        return !failure.isEmpty();
+    }
+
+    @Override
+    public void warmUpEnded() {
+        metrics.values().forEach(Samples::clear);
+    }
+
+    @Override
+    public List<Observation> observations() {
+        return metrics.values().stream().flatMap(samples -> samples.observations(failure.isEmpty()).stream()).toList();
+    }
+
+    @Override
+    public List<Panel> panels() {
+        return metrics.values().stream().flatMap(Samples::panel).toList();
+    }
+
+    @Override
+    public List<Records> records() {
+        return metrics.values().stream().map(Samples::records).toList();
+    }
+
+    @Override
+    public List<ReplicationFindings.Check> checks() {
+        List<ReplicationFindings.Check> checks = new ArrayList<>();
+        invariants.values().forEach(invariant -> checks.add(invariant.check()));
+        checks.add(new ReplicationFindings.Check(COMPLETES, "the program neither exits nor hangs", failure.isEmpty(), failure.isEmpty() ? "it answered every event" : failure));
+        Optional.ofNullable(dialogue).flatMap(Dialogue::determinism).ifPresent(checks::add);
+        return checks;
+    }
+
+    @Override
+    public Highlights highlights() {
+        String answer = metrics.values().stream().limit(3).map(samples -> "mean " + samples.label() + " {" + samples.metric() + "}").collect(Collectors.joining("; "));
+        return new Highlights(answer, metrics.values().stream().map(Samples::metric).toList(), List.of());
+    }
+
+    @Override
+    public List<Notice> notices() {
+        return Stream.concat(warnings.stream(), metrics.values().stream().flatMap(Samples::notice)).toList();
+    }
+}

@@ -1,0 +1,129 @@
+package io.omerta.scenarios.program;
+
+import java.util.List;
+import io.omerta.sim.network.workload.ModelledWorkload;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.omerta.sim.study.ReplicationModel;
+import io.omerta.scenarios.model.Scenario;
+import java.util.stream.Stream;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.model.Variant;
+import io.omerta.sim.network.workload.WorkloadContext;
+/** A program as a workload. Reading a scenario never starts it; {@link #declare} and running do. */
+public final class ProgramSpec implements ModelledWorkload {
+    public static final String TYPE = "program";
+
+    private final Launch launch;
+    private final String settingsJson;
+    private final long timeoutNanos;
+    private final boolean listsFiles;
+    private volatile @Nullable Declaration declaration;
+
+    /**
+     * @param timeoutNanos wall time allowed for one answer
+     * @param listsFiles whether the scenario has the key {@code files}
+     */
+    public ProgramSpec(Launch launch, String settingsJson, long timeoutNanos, boolean listsFiles) {
+        this.launch = launch;
+        this.settingsJson = settingsJson;
+        this.timeoutNanos = timeoutNanos;
+        this.listsFiles = listsFiles;
+    }
+
+    /** The scenario's program, or null if it has another workload. */
+    public static @Nullable ProgramSpec of(Scenario scenario) {
+        return scenario.subject() instanceof Subject.Mesh mesh && mesh.workload() instanceof ProgramSpec program ? program : null;
+    }
+
+    /**
+     * Asks the programs of a scenario and its variants, if any, for their messages, metrics and checks.
+     *
+     * @throws InvalidInputException if one does not start or answers wrongly
+     */
+    public static void declare(Scenario scenario) {
+        ProgramSpec program = of(scenario);
+        if (program != null && scenario.variants().isEmpty()) {
+            program.declare(scenario.mesh().network().nodes().count());
+        }
+        scenario.variants().forEach(variant -> declare(variant.scenario()));
+    }
+
+    /** Asks this program, once. */
+    public synchronized void declare(int nodes) {
+        if (declaration == null) {
+            try (Dialogue dialogue = new Dialogue(this, Supervision.NONE)) {
+                declaration = dialogue.reset(1, nodes);
+            }
+        }
+    }
+
+    /** Whether the scenario, a variant or a point of its grid has a program. */
+    public static boolean occursIn(Scenario scenario) {
+        return all(scenario).findAny().isPresent();
+    }
+
+    /** Whether one of those programs has recorded files. */
+    public static boolean recordsFiles(Scenario scenario) {
+        return all(scenario).anyMatch(program -> !program.launch.files().isEmpty());
+    }
+
+    private static Stream<ProgramSpec> all(Scenario scenario) {
+        Sweep sweep = scenario.sweep();
+        List<Variant> points = sweep == null || sweep.sensitivity() != null ? List.of() : sweep.points();
+        return Stream.concat(Stream.ofNullable(of(scenario)), Stream.concat(scenario.variants().stream(), points.stream()).flatMap(each -> all(each.scenario())));
+    }
+
+    /** Whether a program of the scenario has not been asked yet, so that its metrics and checks are unknown. */
+    public static boolean isUndeclared(Scenario scenario) {
+        ProgramSpec program = of(scenario);
+        return scenario.variants().isEmpty()
+                ? program != null && program.declaration == null
+                : scenario.variants().stream().anyMatch(variant -> isUndeclared(variant.scenario()));
+    }
+
+    /** Whether results may depend on files that are not hashed, so that those of an earlier run must not be reused. */
+    public static boolean mayReadUnlistedFiles(Scenario scenario) {
+        ProgramSpec program = of(scenario);
+        return program != null && !program.listsFiles;
+    }
+
+    Launch launch() {
+        return launch;
+    }
+
+    String settingsJson() {
+        return settingsJson;
+    }
+
+    long timeoutNanos() {
+        return timeoutNanos;
+    }
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    @Override
+    public boolean hasProperties() {
+        return true;
+    }
+
+    @Override
+    public ReplicationModel model(WorkloadContext context) {
+        return new ProgramModel(this, Objects.requireNonNullElse(declaration, Declaration.EMPTY), context);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ProgramSpec spec && launch.equals(spec.launch) && settingsJson.equals(spec.settingsJson)
+                && timeoutNanos == spec.timeoutNanos && listsFiles == spec.listsFiles;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(launch, settingsJson, timeoutNanos, listsFiles);
+    }
+}

@@ -1,0 +1,62 @@
+package io.omerta.scenarios.program;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import io.omerta.sim.network.Network;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import io.omerta.sim.network.TimerHandler;
+/** The timers of a program's nodes, by node and id. */
+final class ProgramTimers {
+    /** Of the one timer that needs no id. */
+    static final long NO_ID = -1;
+
+    private static final long ID_MAX = (1L << 53) - 1;
+
+    /** The serial tells a timer from an earlier one with its id that expired during a pause, and so could not be cancelled. */
+    private record Running(long handle, long serial) {}
+
+    private final Network network;
+    private final int kind;
+    private final List<Map<Long, Running>> byNode;
+    private long serial;
+
+    /** @param onExpiry receives the node and the id */
+    ProgramTimers(Network network, TimerHandler onExpiry) {
+        this.network = network;
+        this.byNode = Stream.<Map<Long, Running>>generate(HashMap::new).limit(network.nodes()).toList();
+        this.kind = network.timerKindWithBody("wake", (node, id, started) -> {
+            Running running = byNode.get(node).get(id);
+            if (running != null && started instanceof Long own && own == running.serial()) {
+                byNode.get(node).remove(id);
+                onExpiry.onTimer(node, id);
+            }
+        });
+    }
+
+    void start(int node, Effect wake) {
+        long id = id(wake);
+        serial++;
+        stop(byNode.get(node).put(id, new Running(network.startTimer(node, kind, wake.nanos("after"), id, serial), serial)));
+    }
+
+    void cancel(int node, Effect cancel) {
+        stop(byNode.get(node).remove(id(cancel)));
+    }
+
+    /** The network itself discards the timers of a crashed node. */
+    void forget(int node) {
+        byNode.get(node).clear();
+    }
+
+    private void stop(@Nullable Running running) {
+        if (running != null) {
+            network.cancelTimer(running.handle());
+        }
+    }
+
+    private static long id(Effect effect) {
+        return effect.has("id") ? effect.integer("id", "a whole number", ID_MAX) : NO_ID;
+    }
+}

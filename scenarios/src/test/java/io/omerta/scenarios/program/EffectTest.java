@@ -1,0 +1,63 @@
+package io.omerta.scenarios.program;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.io.IOException;
+import java.util.List;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Random;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+class EffectTest {
+    private static final List<String> SCALARS = List.of("0", "-1.50e+3", "123456789012345678901234567890", "true", "null", "\"\"", "\"é\\n\\\"]}\"", "\"\\u00e9😀\"");
+
+    private final Random random = new Random(1);
+
+    private String json(int depth) {
+        return switch (depth == 0 ? 0 : random.nextInt(3)) {
+            case 0 -> SCALARS.get(random.nextInt(SCALARS.size()));
+            case 1 -> "[" + json(depth - 1) + ", " + json(depth - 1) + "]";
+            default -> "{\"body\":" + json(depth - 1) + "}";
+        };
+    }
+
+    private byte[] send(String body) {
+        String blank = " ".repeat(random.nextInt(2));
+        List<String> fields = new ArrayList<>(List.of("\"do\":\"send\"", "\"to\":1e0", "\"body\":" + blank + body + blank));
+        Collections.shuffle(fields, random);
+        return ("[{" + String.join(",", fields) + "}]" + (random.nextBoolean() ? "\r" : "")).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aBodyIsKeptByteForByteInAnyLayout() {
+        for (int i = 0; i < 2_000; i++) {
+            String body = json(3);
+            Effect effect = Effect.parse(send(body)).get(0);
+            assertEquals(body, new String(effect.body().json, StandardCharsets.UTF_8));
+            assertEquals(1, effect.integer("to", "a node", 1));
+            assertTrue(Effect.areAlike(send(body), send(body)));
+            assertFalse(Effect.areAlike(send(body), send("7")));
+        }
+    }
+
+    @Test
+    void aDamagedLineIsRefusedUnlessItIsStillJson() throws IOException {
+        ObjectMapper reference = new ObjectMapper();
+        for (int i = 0; i < 5_000; i++) {
+            byte[] line = send(json(2));
+            assertThrows(InvalidAnswer.class, () -> Effect.parse(Arrays.copyOf(line, random.nextInt(line.length - 1))));
+            line[random.nextInt(line.length)] = (byte) random.nextInt(128);
+            try {
+                Body body = Effect.parse(line).get(0).body();
+                assertEquals(reference.readTree(line).get(0).get("body"), reference.readTree(body.json));
+            } catch (InvalidAnswer refused) {
+                assertEquals(1, String.valueOf(refused.getMessage()).lines().count());
+            }
+        }
+    }
+}
