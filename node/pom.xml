@@ -119,7 +119,7 @@
                     <copy todir="${staged}">
                       <fileset dir="${project.build.directory}" includes="omerta.jar,lib/*.jar"/>
                       <fileset dir="${root}" includes="LICENSE,README.md,omerta,scenarios/**,*/docs/**,node/deploy/**,node/examples/**,node/python/**,node/launcher/**"
-                               excludes="scenarios/src/**,**/target/**,**/__pycache__/**,scenarios/pom.xml"/>
+                               excludes="scenarios/src/**,**/target/**,**/__pycache__/**,**/.*_cache/**,node/examples/*/out/**,node/examples/etcd-raft/etcd-raft,scenarios/pom.xml"/>
                     </copy>
                     <copy todir="${staged}/presets">
                       <fileset dir="${root}/scenarios/src/main/resources/io/omerta/scenarios/presets"/>

@@ -1,4 +1,4 @@
-"""Rent VMs through the Omerta node on this computer. `omerta.dask` has the Dask cluster manager."""
+"""Rent VMs through the Omerta node on this computer. `omerta.dask` runs Dask on them; `omerta.sim` simulates."""
 
 from omerta._connection import NodeUnavailableError, OmertaError
 from omerta._node import Node, Offer, Rental

@@ -62,7 +62,10 @@ public final class McpCommand implements Callable<Integer> {
                     "A folder, besides the built-in one, whose files and plug-ins their scenarios may use; may be repeated.")
     private List<Path> scenarios = new ArrayList<>();
 
-    @Option(names = "--programs", description = "Allow the workload \"program\". Agents can then run any command with your rights, which defeats the other limits.")
+    @Option(
+            names = "--programs",
+            description =
+                    "Allow the workload \"program\". Agents can then run any command with your rights, which defeats the other limits.")
     private boolean programs;
 
     public McpCommand(Terminal terminal) {

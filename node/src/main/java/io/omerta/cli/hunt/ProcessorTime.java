@@ -1,7 +1,6 @@
 package io.omerta.cli.hunt;
 
 import io.omerta.scenarios.program.ProcessPool;
-import java.time.Duration;
 
 /** Time that processors have spent on this program and those of its scenarios. What it buys does not depend on what else the machine does. */
 final class ProcessorTime {

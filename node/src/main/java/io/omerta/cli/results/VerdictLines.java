@@ -1,6 +1,5 @@
 package io.omerta.cli.results;
 
-import java.util.stream.Stream;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Verdicts in few lines: violated ones first; what held for several variants in the same words is told once; what was

@@ -9,18 +9,23 @@ import io.omerta.sim.network.workload.WorkloadKinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes the beginning of something of one's own. */
-@Command(name = "new", description = "Create a working Java model to start from.", sortOptions = false)
+@Command(name = "new", description = "Create a working model to start from.", sortOptions = false)
 public final class NewCommand implements Callable<Integer> {
     /** What can be begun. */
     enum What {
         MODEL
+    }
+
+    enum Language {
+        JAVA,
+        PYTHON
     }
 
     private final Terminal terminal;
@@ -34,6 +39,9 @@ public final class NewCommand implements Callable<Integer> {
             description = "Its name in scenarios, such as my-protocol; also the name of the new folder.")
     private String name = "";
 
+    @Option(names = "--language", paramLabel = "LANGUAGE", description = "java (default) or python.")
+    private Language language = Language.JAVA;
+
     public NewCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -44,9 +52,11 @@ public final class NewCommand implements Callable<Integer> {
             throw new InvalidInputException("\"" + name
                     + "\" is not a valid name: use lower-case letters, digits and '-', such as my-protocol");
         }
-        if (ServiceLoader.load(WorkloadKinds.class).stream()
-                .flatMap(each -> each.get().kinds().stream())
-                .anyMatch(kind -> kind.name().equals(name))) {
+        if (language == Language.JAVA
+                && ServiceLoader.load(WorkloadKinds.class).stream()
+                        .filter(each -> !each.get().yieldsItsNames())
+                        .flatMap(each -> each.get().kinds().stream())
+                        .anyMatch(kind -> kind.name().equals(name))) {
             throw new InvalidInputException(
                     "\"" + name + "\" is a built-in workload; choose another name, such as my-" + name);
         }
@@ -54,20 +64,48 @@ public final class NewCommand implements Callable<Integer> {
         if (Files.exists(folder)) {
             throw new InvalidInputException(folder + " exists already; choose another name, or remove it");
         }
-        NewProject project = new NewProject(name);
         try {
-            project.write(folder);
+            if (language == Language.JAVA) {
+                writeJava(folder);
+            } else {
+                writePython(folder);
+            }
         } catch (IOException e) {
             throw new InvalidInputException("cannot write to " + folder + ": " + FileTrouble.reason(e), e);
         }
+        return CliExit.HELD.code();
+    }
+
+    private void writePython(Path folder) throws IOException {
+        new NewProject(name).writePython(folder);
+        Path scenario = folder.resolve("scenario.yaml");
+        terminal.out()
+                .println("wrote " + folder.resolve("model.py") + ", " + scenario + " and "
+                        + folder.resolve("figure.py"));
+        terminal.out().println("run it with: " + RunCommandLine.of("run", scenario));
+        terminal.out().println("find its bug with: " + RunCommandLine.of("hunt", scenario));
+        terminal.out().println("figure.py needs: pip install pandas matplotlib " + home().resolve("node/python"));
+        showPages("scenarios/docs/python-models.md");
+    }
+
+    private static Path home() {
+        return Path.of(System.getProperty("omerta.home", InstalledJars.home().toString()));
+    }
+
+    private void writeJava(Path folder) throws IOException {
+        NewProject project = new NewProject(name);
+        project.write(folder);
         terminal.out().println("wrote " + folder.resolve(project.source()) + " and " + folder.resolve("scenario.yaml"));
         terminal.out().println("run it with: " + RunCommandLine.of("run", folder.resolve("scenario.yaml")));
         terminal.out().println("to test it and build a jar: mvn -f " + folder + " package");
-        for (String page : List.of("scenarios/docs/own-models.md", "javadoc/index.html")) {
-            if (Files.exists(InstalledJars.home().resolve(page))) {
-                terminal.out().println("documentation: " + InstalledJars.home().resolve(page));
+        showPages("scenarios/docs/own-models.md", "javadoc/index.html");
+    }
+
+    private void showPages(String... pages) {
+        for (String page : pages) {
+            if (Files.exists(home().resolve(page))) {
+                terminal.out().println("documentation: " + home().resolve(page));
             }
         }
-        return CliExit.HELD.code();
     }
 }

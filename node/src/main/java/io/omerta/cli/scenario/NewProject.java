@@ -7,11 +7,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** The files that a model of one's own begins with: those of a wandering token, under another name. */
+/** The files that a model of one's own begins with: a wandering token in Java, or quorum writes in Python. */
 final class NewProject {
     private static final String TEMPLATE = "Token";
 
@@ -56,6 +57,14 @@ final class NewProject {
                         .replace("\"token\", ", "\"" + name + "\", ")
                         .replace("type: token", "type: " + name)
                         .replace("token.s", name + ".s")));
+    }
+
+    /** Writes the Python model, its scenario and a script that draws a figure. */
+    void writePython(Path folder) throws IOException {
+        Files.createDirectories(folder);
+        for (String file : List.of("model.py", "scenario.yaml", "figure.py")) {
+            Files.writeString(folder.resolve(file), template("python/" + file).replace("{{name}}", name));
+        }
     }
 
     private static String template(String file) {

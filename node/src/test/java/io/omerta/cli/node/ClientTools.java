@@ -40,6 +40,26 @@ final class ClientTools {
         return environment.resolve("bin").resolve(program);
     }
 
+    /** A folder with pandas and networkx. */
+    static Path dataLibraries() throws Exception {
+        Path folder = Path.of("target/python-data").toAbsolutePath();
+        Path requirements = PYTHON_SOURCE.resolve("tests/sim/requirements.txt");
+        install(
+                requirements,
+                folder,
+                () -> run(
+                        folder,
+                        python("pip"),
+                        "install",
+                        "--no-compile",
+                        "--upgrade",
+                        "--target",
+                        ".",
+                        "-r",
+                        requirements));
+        return folder;
+    }
+
     /** The folder with the MCP client's script and packages. */
     static Path mcpClient() throws Exception {
         Path folder = Files.createDirectories(Path.of("target/mcp-client"));

@@ -3,8 +3,10 @@ package io.omerta.cli.node;
 import static io.omerta.cli.node.ClientTools.PYTHON_SOURCE;
 import static io.omerta.cli.node.ClientTools.python;
 import static io.omerta.cli.node.ClientTools.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.cli.process.ThisProgram;
 import io.omerta.node.machine.Guests;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +15,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The checks of the Python package that need no VM. */
 class PythonPackageIT {
+    private static final String TEMPLATE = "../src/main/resources/io/omerta/cli/scenario/model/python";
+
     @TempDir
     Path folder;
 
     @Test
     void ruffAndMypyFindNothing() throws Exception {
-        run(PYTHON_SOURCE, python("ruff"), "check", "--no-cache");
-        run(PYTHON_SOURCE, python("ruff"), "format", "--check", "--no-cache");
+        run(PYTHON_SOURCE, python("ruff"), "check", "--no-cache", "--config=pyproject.toml", ".", TEMPLATE);
+        run(PYTHON_SOURCE, python("ruff"), "format", "--check", "--no-cache", "--config=pyproject.toml", ".", TEMPLATE);
         run(PYTHON_SOURCE, python("mypy"), "--cache-dir", "../target/mypy");
     }
 
@@ -28,13 +32,25 @@ class PythonPackageIT {
         run(folder, python("pip"), "wheel", "--no-index", "--no-build-isolation", PYTHON_SOURCE);
         run(folder, python("pip"), "install", "--no-index", "--find-links", ".", "--target", "site", "omerta");
         assertTrue(Files.exists(folder.resolve("site/omerta/py.typed")));
+        Path metadata = folder.resolve("site/omerta-0.1.0.dist-info");
+        assertEquals(-1, Files.mismatch(Path.of("../LICENSE"), metadata.resolve("licenses/LICENSE")));
+        assertTrue(Files.readString(metadata.resolve("METADATA")).contains("on PyPI is an unrelated project"));
         run(
                 PYTHON_SOURCE,
                 "env",
                 "PYTHONPATH=" + folder.resolve("site"),
                 python("pytest"),
                 "--ignore",
-                "tests/test_real_vm.py");
+                "tests/test_real_vm.py",
+                "--ignore",
+                "tests/sim");
+        run(
+                PYTHON_SOURCE,
+                "env",
+                "PYTHONPATH=" + folder.resolve("site") + ":" + ClientTools.dataLibraries(),
+                "OMERTA_COMMAND='" + String.join("' '", ThisProgram.words()) + "'",
+                python("pytest"),
+                "tests/sim");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.omerta.scenarios.hunt;
 
-import io.omerta.scenarios.program.ProgramSpec;
-import java.util.function.UnaryOperator;
 import io.omerta.reports.WholeFile;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
@@ -9,6 +7,7 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.folder.RunInputs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** A failing scenario as a file that anybody can run. */
 public final class FoundScenario {

@@ -1,11 +1,11 @@
 package io.omerta.scenarios.hunt;
 
-import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Attack;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.model.OwnChecks;
 import io.omerta.sim.agents.search.Experiment;
@@ -249,7 +249,10 @@ public final class Hunt implements Experiment {
             if (ProgramSpec.of(scenario) == null) {
                 throw invalid;
             }
-            throw new InvalidInputException(invalid.getMessage() + "\nto repeat it, run the scenario with: --replications 1 --seed " + seed + " --set 'faults=" + draft.yaml("faults") + "'", invalid);
+            throw new InvalidInputException(
+                    invalid.getMessage() + "\nto repeat it, run the scenario with: --replications 1 --seed " + seed
+                            + " --set 'faults=" + draft.yaml("faults") + "'",
+                    invalid);
         }
         boolean ran = trials.budget().runs() > before;
         double value = trial == null ? 0 : judge(draft, trial);

@@ -1,16 +1,16 @@
 package io.omerta.scenarios.hunt;
 
-import io.omerta.scenarios.model.InvalidInputException;
-import java.util.Objects;
-import io.omerta.sim.network.payment.PaymentsSpec;
-import io.omerta.scenarios.program.ProgramSpec;
-import io.omerta.sim.network.workload.SessionsSpec;
-import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.load.ScenarioDraft;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.program.ProgramSpec;
+import io.omerta.sim.network.payment.PaymentsSpec;
+import io.omerta.sim.network.workload.SessionsSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -72,8 +72,10 @@ public final class Minimiser {
         this.mostEvents = GROWTH * failing.events() + 1000;
         Scenario scenario = failing.draft().load();
         this.isProgram = scenario != null && ProgramSpec.of(scenario) != null;
-        this.hasPluginWorkload = scenario != null && failing.draft().length("plugins") > 0
-                && !(scenario.subject() instanceof Subject.Mesh mesh && (mesh.workload() instanceof SessionsSpec || mesh.workload() instanceof PaymentsSpec));
+        this.hasPluginWorkload = scenario != null
+                && failing.draft().length("plugins") > 0
+                && !(scenario.subject() instanceof Subject.Mesh mesh
+                        && (mesh.workload() instanceof SessionsSpec || mesh.workload() instanceof PaymentsSpec));
         if (scenario != null) {
             ProgramTrials.requireDeterministic(scenario, trials.budget()::isOver);
         }
@@ -134,8 +136,7 @@ public final class Minimiser {
     }
 
     private boolean isFixed(String place) {
-        return FIXED.matcher(place).matches()
-                || isOfPlugin(place);
+        return FIXED.matcher(place).matches() || isOfPlugin(place);
     }
 
     /** Nothing tells which keys of a plug-in's workload are parameters of its protocol, so all count as such. */
@@ -149,7 +150,9 @@ public final class Minimiser {
     }
 
     private boolean isKept(String place) {
-        return KEPT.matcher(place).matches() || (isProgram && place.startsWith("workload")) || keepsWork && WORK.matcher(place).matches();
+        return KEPT.matcher(place).matches()
+                || (isProgram && place.startsWith("workload"))
+                || keepsWork && WORK.matcher(place).matches();
     }
 
     /** Takes elements out of a list, many at once as long as that does. */
@@ -200,7 +203,8 @@ public final class Minimiser {
         }
         if (!names.isEmpty()) {
             ScenarioDraft renamed = least.draft().renaming(names);
-            if (!(isProgram || hasPluginWorkload) || Objects.equals(renamed.yaml("workload"), least.draft().yaml("workload"))) {
+            if (!(isProgram || hasPluginWorkload)
+                    || Objects.equals(renamed.yaml("workload"), least.draft().yaml("workload"))) {
                 attempt(renamed, least.events());
             }
         }
@@ -241,7 +245,8 @@ public final class Minimiser {
         }
         Trial.Violation violation = trial == null ? null : trial.of(property);
         return trial == null
-                        || violation == null || (isProgram && !ProgramTrials.isSameFailure(least.violation(), violation))
+                        || violation == null
+                        || (isProgram && !ProgramTrials.isSameFailure(least.violation(), violation))
                         || isOwedToChanges && !trials.isOwedToChanges(draft, property, mostEvents)
                 ? null
                 : new Failing(draft, violation, trial.events());

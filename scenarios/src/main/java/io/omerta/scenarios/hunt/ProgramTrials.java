@@ -1,12 +1,13 @@
 package io.omerta.scenarios.hunt;
 
-import java.util.function.BooleanSupplier;
-import io.omerta.sim.kernel.EventKernel;
 import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
-import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.sim.kernel.EventKernel;
+import java.util.function.BooleanSupplier;
+
 /** What fuzzing and minimising must mind when the nodes are a program. */
 final class ProgramTrials {
     private ProgramTrials() {}
@@ -33,7 +34,8 @@ final class ProgramTrials {
         });
         Trial.Violation differs = trial == null ? null : trial.of(ProgramModel.REPEATS);
         if (differs != null) {
-            throw new InvalidInputException(scenario.name() + ": the program is not deterministic, so a finding could not be repeated: " + differs.measured());
+            throw new InvalidInputException(scenario.name()
+                    + ": the program is not deterministic, so a finding could not be repeated: " + differs.measured());
         }
     }
 

@@ -1,9 +1,8 @@
 package io.omerta.scenarios.hunt;
 
-import java.util.concurrent.CancellationException;
+import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
-import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunOutcome;
@@ -22,6 +21,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

@@ -1,22 +1,23 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.plugin.PluginFolder;
+import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.Scenario.InputFile;
-import java.nio.file.AccessDeniedException;
-import io.omerta.sim.schema.Fields;
-import io.omerta.sim.network.measured.FileNotes;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.file.InvalidPathException;
+import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.program.Launch;
+import io.omerta.sim.network.measured.FileNotes;
+import io.omerta.sim.schema.Fields;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.nio.file.Path;
-import io.omerta.scenarios.load.plugin.PluginFolder;
-import io.omerta.scenarios.model.ScenarioFolder;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.omerta.scenarios.load.yaml.TextFile;
+
 /** Finds the files of a program and records them as inputs of the scenario. */
 final class ProgramFiles {
     private static final int FILES_MAX = 10_000;
@@ -46,29 +47,52 @@ final class ProgramFiles {
     void record() {
         try {
             if (!Files.isDirectory(place("."))) {
-                fields.problem(ProgramKinds.DIRECTORY, "there is no folder \"" + directory + "\"", "it is relative to the scenario");
+                fields.problem(
+                        ProgramKinds.DIRECTORY,
+                        "there is no folder \"" + directory + "\"",
+                        "it is relative to the scenario");
                 return;
             }
             recordCommand();
             for (String name : Objects.requireNonNullElse(fields.find(ProgramKinds.FILES), List.<String>of())) {
                 if (!add(name)) {
-                    fields.problem(ProgramKinds.FILES, "\"" + name + "\" is neither a file nor a folder with files", lookedFor(name));
+                    fields.problem(
+                            ProgramKinds.FILES,
+                            "\"" + name + "\" is neither a file nor a folder with files",
+                            lookedFor(name));
                 }
             }
         } catch (IOException | InvalidPathException e) {
-            fields.problem(ProgramKinds.FILES, "cannot record the program's files: " + e.getMessage(), e instanceof AccessDeniedException ? "permission denied" : "");
+            fields.problem(
+                    ProgramKinds.FILES,
+                    "cannot record the program's files: " + e.getMessage(),
+                    e instanceof AccessDeniedException ? "permission denied" : "");
         }
         beside.inputs().addAll(files);
-        fields.reading().notes().describe("Program", String.join(" ", command).replaceAll("\\s+", " ") + "; " + FileNotes.count(files.size(), "file") + " recorded");
+        fields.reading()
+                .notes()
+                .describe(
+                        "Program",
+                        String.join(" ", command).replaceAll("\\s+", " ") + "; " + FileNotes.count(files.size(), "file")
+                                + " recorded");
         if (files.isEmpty() && fields.find(ProgramKinds.FILES) == null) {
-            fields.reading().notes().warn("no file of the program is recorded, so a replay runs its code as it is then; list the sources in workload.files");
+            fields.reading()
+                    .notes()
+                    .warn(
+                            "no file of the program is recorded, so a replay runs its code as it is then; list the sources in workload.files");
         }
     }
 
     private void recordCommand() throws IOException {
         String program = command.get(0);
-        if (program.contains("/") && !program.startsWith("/") && !isInEnvironment(place(program)) && !(isFile(program) && add(program))) {
-            fields.problem(ProgramKinds.COMMAND, "there is no program \"" + program + "\"", "build it first; " + lookedFor(program));
+        if (program.contains("/")
+                && !program.startsWith("/")
+                && !isInEnvironment(place(program))
+                && !(isFile(program) && add(program))) {
+            fields.problem(
+                    ProgramKinds.COMMAND,
+                    "there is no program \"" + program + "\"",
+                    "build it first; " + lookedFor(program));
         }
         for (String argument : command.subList(1, command.size())) {
             String name = argument.replaceFirst("^-[\\w-]+=", "");
@@ -80,7 +104,8 @@ final class ProgramFiles {
 
     /** Whether a file is a program of a Python or conda environment, which works only in its place. */
     static boolean isInEnvironment(Path program) {
-        return Stream.of("../pyvenv.cfg", "../conda-meta").anyMatch(marker -> Files.exists(program.resolveSibling(marker)));
+        return Stream.of("../pyvenv.cfg", "../conda-meta")
+                .anyMatch(marker -> Files.exists(program.resolveSibling(marker)));
     }
 
     private String lookedFor(String name) {
@@ -102,7 +127,10 @@ final class ProgramFiles {
     /** Records a file or the files of a folder; false if there are none. */
     private boolean add(String name) throws IOException {
         // The same folder has another listing as a plug-in.
-        List<Path> below = isFile(name) ? List.of(Path.of("")) : folder.listing(place(name).resolve("*"), () -> list(place(name).toAbsolutePath()));
+        List<Path> below = isFile(name)
+                ? List.of(Path.of(""))
+                : folder.listing(
+                        place(name).resolve("*"), () -> list(place(name).toAbsolutePath()));
         for (Path each : below) {
             Path path = fromScenario(name).resolve(each);
             Path file = folder.path().resolve(path);
@@ -117,16 +145,23 @@ final class ProgramFiles {
 
     private byte[] read(Path file) throws IOException {
         if (files.size() >= FILES_MAX || bytes + Files.size(file) > BYTES_MAX) {
-            throw new IOException("with " + file + " they exceed the limit of 10,000 files or 256 MiB; pass the absolute path of large data in workload.settings");
+            throw new IOException(
+                    "with " + file
+                            + " they exceed the limit of 10,000 files or 256 MiB; pass the absolute path of large data in workload.settings");
         }
         return Files.readAllBytes(file);
     }
 
     private List<Path> list(Path root) throws IOException {
         Path results = place("out").toAbsolutePath();
-        return !Files.isDirectory(root) ? List.of()
-                : PluginFolder.walk(root, below -> below.endsWith("__pycache__") || below.equals(results), FILES_MAX + 1).stream()
+        return !Files.isDirectory(root)
+                ? List.of()
+                : PluginFolder.walk(
+                                root, below -> below.endsWith("__pycache__") || below.equals(results), FILES_MAX + 1)
+                        .stream()
                         .filter(file -> !String.valueOf(file.getFileName()).startsWith(".omerta-"))
-                        .map(root::relativize).sorted().toList();
+                        .map(root::relativize)
+                        .sorted()
+                        .toList();
     }
 }

@@ -1,16 +1,16 @@
 package io.omerta.scenarios.load;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import io.omerta.scenarios.program.ProgramSpec;
-import java.util.function.UnaryOperator;
 import io.omerta.sim.schema.text.YamlNode;
 import io.omerta.sim.schema.text.YamlNode.Entry;
 import io.omerta.sim.schema.text.YamlNode.Mapping;
 import io.omerta.sim.schema.text.YamlNode.Scalar;
 import io.omerta.sim.schema.text.YamlNode.Sequence;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Rewrites the paths of a scenario that moves. A program's files name each other, so only its working directory changes: in the
@@ -30,7 +30,9 @@ record ProgramPaths(Path base, UnaryOperator<String> directories, UnaryOperator<
             return movedValue(key, value);
         }
         if (node instanceof Sequence list) {
-            return new Sequence(node.span(), list.items().stream().map(item -> moved(key, item)).toList());
+            return new Sequence(
+                    node.span(),
+                    list.items().stream().map(item -> moved(key, item)).toList());
         }
         if (OWN.matcher(key).matches()) {
             return node;
@@ -44,7 +46,9 @@ record ProgramPaths(Path base, UnaryOperator<String> directories, UnaryOperator<
             entries.add(new Entry(prefix + "directory", node.span(), new Scalar(node.span(), ".", false)));
         }
         entries.replaceAll(entry -> {
-            String below = isWorkload && isProgram ? "workload." + entry.key() : entry.key().equals("values") ? text(mapping, "key") : entry.key();
+            String below = isWorkload && isProgram
+                    ? "workload." + entry.key()
+                    : entry.key().equals("values") ? text(mapping, "key") : entry.key();
             return new Entry(entry.key(), entry.keySpan(), moved(below, entry.value()));
         });
         return new Mapping(node.span(), entries);
@@ -55,8 +59,13 @@ record ProgramPaths(Path base, UnaryOperator<String> directories, UnaryOperator<
         if (key.equals(DIRECTORY)) {
             return new Scalar(value.span(), directories.apply(text), false);
         }
-        if (key.startsWith("workload.command") && text.contains("/") && ProgramFiles.isInEnvironment(base.resolve(text))) {
-            return new Scalar(value.span(), base.resolve(text).toAbsolutePath().normalize().toString(), false);
+        if (key.startsWith("workload.command")
+                && text.contains("/")
+                && ProgramFiles.isInEnvironment(base.resolve(text))) {
+            return new Scalar(
+                    value.span(),
+                    base.resolve(text).toAbsolutePath().normalize().toString(),
+                    false);
         }
         return OWN.matcher(key).matches() || key.equals("workload.type") ? value : others.apply(value);
     }

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.load;
 
-import java.util.function.UnaryOperator;
 import io.omerta.scenarios.load.override.Change;
 import io.omerta.scenarios.load.override.Place;
 import io.omerta.scenarios.load.yaml.YamlReader;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,7 +207,8 @@ public final class ScenarioDraft {
     /** The same for a scenario with programs, whose working directories move instead of their files. */
     public ScenarioDraft withFilesAt(Map<String, String> paths, UnaryOperator<String> directories) {
         Path base = directory().resolve(Objects.requireNonNullElse(value("workload.directory"), "."));
-        return new ScenarioDraft(folder, new ProgramPaths(base, directories, node -> replaced(node, newPaths(paths))).moved("", root));
+        return new ScenarioDraft(
+                folder, new ProgramPaths(base, directories, node -> replaced(node, newPaths(paths))).moved("", root));
     }
 
     private Function<Scalar, @Nullable String> newPaths(Map<String, String> paths) {

@@ -1,8 +1,9 @@
 package io.omerta.scenarios.program;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import java.nio.charset.StandardCharsets;
+
 /** The body of a message: JSON in UTF-8, passed on exactly as its sender wrote it. */
 public final class Body {
     static final Body NULL = new Body("null".getBytes(StandardCharsets.UTF_8));

@@ -1,14 +1,15 @@
 package io.omerta.scenarios.program;
 
+import io.omerta.sim.schema.text.NearestMatch;
 import java.util.List;
 import java.util.Map;
-import io.omerta.sim.schema.text.NearestMatch;
-import java.util.regex.Pattern;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+
 /**
  * What a program declares after a reset. All parts are sorted, since not every language keeps the order of a JSON object.
  *
@@ -24,15 +25,24 @@ record Declaration(SortedSet<String> messages, SortedMap<String, String> metrics
         Declaration all = new Declaration(new TreeSet<>(), new TreeMap<>(), new TreeMap<>());
         for (Effect effect : effects) {
             if (effect.kind() != Effect.Kind.DECLARE) {
-                throw new InvalidAnswer("a reset may be answered only with \"declare\", not with \"" + effect.kind() + "\"");
+                throw new InvalidAnswer(
+                        "a reset may be answered only with \"declare\", not with \"" + effect.kind() + "\"");
             }
             all.messages.addAll(effect.texts("messages"));
             all.metrics.putAll(effect.textsByName("metrics"));
             all.checks.putAll(effect.textsByName("checks"));
         }
         require(all.messages, "message type", "\\P{Cntrl}{1,64}", "1 to 64 printable characters");
-        require(all.metrics.keySet(), "metric", "[a-z][a-z0-9_]{0,63}", "up to 64 lower-case letters, digits and '_', starting with a letter");
-        require(all.checks.keySet(), "check", "[A-Za-z0-9][A-Za-z0-9_.-]{0,63}", "up to 64 letters, digits, '-', '_' and '.'");
+        require(
+                all.metrics.keySet(),
+                "metric",
+                "[a-z][a-z0-9_]{0,63}",
+                "up to 64 lower-case letters, digits and '_', starting with a letter");
+        require(
+                all.checks.keySet(),
+                "check",
+                "[A-Za-z0-9][A-Za-z0-9_.-]{0,63}",
+                "up to 64 letters, digits, '-', '_' and '.'");
         for (String taken : List.of(ProgramModel.COMPLETES, ProgramModel.REPEATS)) {
             if (all.checks.containsKey(taken)) {
                 throw new InvalidAnswer("the check \"" + taken + "\" is built in; choose another id");
@@ -58,7 +68,9 @@ record Declaration(SortedSet<String> messages, SortedMap<String, String> metrics
         T found = declared.get(name);
         if (found == null) {
             throw new InvalidAnswer("\"" + Excerpt.of(name) + "\" is not among the declared " + list + "; "
-                    + (declared.isEmpty() ? "declare it in the answer to the reset" : NearestMatch.hint(name, declared.keySet())));
+                    + (declared.isEmpty()
+                            ? "declare it in the answer to the reset"
+                            : NearestMatch.hint(name, declared.keySet())));
         }
         return found;
     }

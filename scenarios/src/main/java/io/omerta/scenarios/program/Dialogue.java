@@ -1,12 +1,13 @@
 package io.omerta.scenarios.program;
 
-import java.util.Arrays;
 import io.omerta.scenarios.model.InvalidInputException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.omerta.sim.study.ReplicationFindings;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** The exchange of events and answers in one replication. */
 final class Dialogue implements AutoCloseable {
     private static final int VERSION = 1;
@@ -31,8 +32,9 @@ final class Dialogue implements AutoCloseable {
      * @throws InvalidInputException if the program fails this early: no fault or schedule is to blame
      */
     Declaration reset(long seed, int nodes) {
-        event = ("{\"event\":\"reset\",\"version\":" + VERSION + ",\"seed\":" + seed + ",\"nodes\":" + nodes + ",\"settings\":"
-                + spec.settingsJson() + "}\n").getBytes(StandardCharsets.UTF_8);
+        event = ("{\"event\":\"reset\",\"version\":" + VERSION + ",\"seed\":" + seed + ",\"nodes\":" + nodes
+                        + ",\"settings\":" + spec.settingsJson() + "}\n")
+                .getBytes(StandardCharsets.UTF_8);
         try {
             byte[] answer = answerToReset();
             Declaration declaration = Declaration.of(Effect.parse(answer));
@@ -44,7 +46,9 @@ final class Dialogue implements AutoCloseable {
             return declaration;
         } catch (NoAnswer failure) {
             throw new InvalidInputException(
-                    (second == null ? "" : "in a second process that runs at the same time, ") + describe(failure, second == null ? process : second), failure);
+                    (second == null ? "" : "in a second process that runs at the same time, ")
+                            + describe(failure, second == null ? process : second),
+                    failure);
         } catch (InvalidAnswer wrong) {
             throw refusal(wrong);
         }
@@ -114,8 +118,13 @@ final class Dialogue implements AutoCloseable {
     Optional<ReplicationFindings.Check> determinism() {
         return compared == 0
                 ? Optional.empty()
-                : Optional.of(new ReplicationFindings.Check(ProgramModel.REPEATS, "the program is deterministic", difference.isEmpty(),
-                        difference.isEmpty() ? "a second process gave the same answers to " + compared + " events" : difference));
+                : Optional.of(new ReplicationFindings.Check(
+                        ProgramModel.REPEATS,
+                        "the program is deterministic",
+                        difference.isEmpty(),
+                        difference.isEmpty()
+                                ? "a second process gave the same answers to " + compared + " events"
+                                : difference));
     }
 
     /** Ends the program, whose output can no longer be matched to events. */

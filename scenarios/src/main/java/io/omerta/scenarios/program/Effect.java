@@ -1,21 +1,22 @@
 package io.omerta.scenarios.program;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.stream.Collectors;
-import io.omerta.sim.kernel.EventKernel;
-import java.util.HashMap;
-import java.io.IOException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.omerta.sim.kernel.EventKernel;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** One element of a program's answer. A field that is null counts as absent. The accessors throw {@link InvalidAnswer}. */
 final class Effect {
     static final int PER_ANSWER_MAX = 100_000;
@@ -57,12 +58,14 @@ final class Effect {
         String name = String.valueOf(fields.remove("do"));
         Kind known = Kind.BY_NAME.get(name);
         if (known == null) {
-            throw new InvalidAnswer("\"do\" must be one of " + String.join(", ", Kind.BY_NAME.keySet()) + "; this is " + Excerpt.of(name));
+            throw new InvalidAnswer("\"do\" must be one of " + String.join(", ", Kind.BY_NAME.keySet()) + "; this is "
+                    + Excerpt.of(name));
         }
         this.kind = known;
         for (String field : fields.keySet()) {
             if (!kind.fields.contains(field)) {
-                throw new InvalidAnswer("\"" + kind + "\" has no field \"" + Excerpt.of(field) + "\"; allowed: " + String.join(", ", kind.fields));
+                throw new InvalidAnswer("\"" + kind + "\" has no field \"" + Excerpt.of(field) + "\"; allowed: "
+                        + String.join(", ", kind.fields));
             }
         }
     }
@@ -74,13 +77,15 @@ final class Effect {
         }
         try (JsonParser parser = JSON.createParser(line)) {
             // The parser counts no bytes in UTF-16 and UTF-32, which it would otherwise accept.
-            if (parser.nextToken() != JsonToken.START_ARRAY || parser.currentLocation().getByteOffset() < 0) {
+            if (parser.nextToken() != JsonToken.START_ARRAY
+                    || parser.currentLocation().getByteOffset() < 0) {
                 throw notEffects("");
             }
             List<Effect> effects = new ArrayList<>();
             while (parser.nextToken() == JsonToken.START_OBJECT) {
                 if (effects.size() == PER_ANSWER_MAX) {
-                    throw new InvalidAnswer("it has more than 100,000 effects, the limit for one event; spread them over several events with \"wake\"");
+                    throw new InvalidAnswer(
+                            "it has more than 100,000 effects, the limit for one event; spread them over several events with \"wake\"");
                 }
                 effects.add(read(parser, line));
             }
@@ -89,15 +94,20 @@ final class Effect {
             }
             return effects;
         } catch (IOException e) {
-            throw notEffects(e instanceof JsonProcessingException json && line[0] == '['
-                    ? " (" + Excerpt.of(json.getOriginalMessage().replaceFirst("(?s)(: | \\().*", "")) + ")" : "");
+            throw notEffects(
+                    e instanceof JsonProcessingException json && line[0] == '['
+                            ? " (" + Excerpt.of(json.getOriginalMessage().replaceFirst("(?s)(: | \\().*", "")) + ")"
+                            : "");
         }
     }
 
     /** Whether two answers differ only in layout and in the order of an effect's fields. */
     static boolean areAlike(byte[] one, byte[] other) {
         try {
-            return parse(one).stream().map(Effect::content).toList().equals(parse(other).stream().map(Effect::content).toList());
+            return parse(one).stream()
+                    .map(Effect::content)
+                    .toList()
+                    .equals(parse(other).stream().map(Effect::content).toList());
         } catch (InvalidAnswer wrong) {
             return false;
         }
@@ -125,7 +135,8 @@ final class Effect {
     private static Body body(JsonParser parser, byte[] line) throws IOException {
         int from = (int) parser.currentTokenLocation().getByteOffset();
         parser.skipChildren().finishToken();
-        return new Body(Arrays.copyOfRange(line, from, (int) parser.currentLocation().getByteOffset()));
+        return new Body(
+                Arrays.copyOfRange(line, from, (int) parser.currentLocation().getByteOffset()));
     }
 
     private static Object value(JsonParser parser) throws IOException {
@@ -191,8 +202,10 @@ final class Effect {
 
     /** Also accepts {@code 1e9}, as languages without integers write it. */
     long integer(String field, String noun, long max) {
-        if (fields.get(field) instanceof Number number && number.doubleValue() == (double) number.longValue()
-                && number.longValue() >= 0 && number.longValue() <= max) {
+        if (fields.get(field) instanceof Number number
+                && number.doubleValue() == (double) number.longValue()
+                && number.longValue() >= 0
+                && number.longValue() <= max) {
             return number.longValue();
         }
         throw wrong(field, noun + " from 0 to " + max);
@@ -203,14 +216,16 @@ final class Effect {
     }
 
     List<String> texts(String field) {
-        if (fields.getOrDefault(field, List.of()) instanceof List<?> items && items.stream().allMatch(String.class::isInstance)) {
+        if (fields.getOrDefault(field, List.of()) instanceof List<?> items
+                && items.stream().allMatch(String.class::isInstance)) {
             return items.stream().map(String.class::cast).toList();
         }
         throw wrong(field, "an array of strings");
     }
 
     Map<String, String> textsByName(String field) {
-        if (fields.getOrDefault(field, Map.of()) instanceof Map<?, ?> members && members.values().stream().allMatch(String.class::isInstance)) {
+        if (fields.getOrDefault(field, Map.of()) instanceof Map<?, ?> members
+                && members.values().stream().allMatch(String.class::isInstance)) {
             Map<String, String> texts = new TreeMap<>();
             members.forEach((name, text) -> texts.put((String) name, Excerpt.of((String) text)));
             return texts;
@@ -221,6 +236,8 @@ final class Effect {
     private InvalidAnswer wrong(String field, String allowed) {
         Object value = fields.get(field);
         return new InvalidAnswer("\"" + field + "\" of \"" + kind + "\" must be " + allowed + "; "
-                + (value == null ? "it is missing" : "this is " + Excerpt.of(value instanceof String ? "\"" + value + "\"" : value.toString())));
+                + (value == null
+                        ? "it is missing"
+                        : "this is " + Excerpt.of(value instanceof String ? "\"" + value + "\"" : value.toString())));
     }
 }

@@ -1,19 +1,21 @@
 package io.omerta.scenarios.program;
 
-import java.util.Arrays;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
+
 /** Drains a program's standard error and keeps its end. */
 final class ErrorTail {
     private static final int BYTES_MAX = 16 << 10;
     private static final int LINES_SHOWN = 12;
 
     /** The line that names an uncaught error in Python, Go, Rust, JavaScript or Java. */
-    private static final Pattern CAUSE = Pattern.compile("^(panic:|fatal error:|thread .* panicked|[\\w.]*(Error|Exception)\\b)");
+    private static final Pattern CAUSE =
+            Pattern.compile("^(panic:|fatal error:|thread .* panicked|[\\w.]*(Error|Exception)\\b)");
 
     private final InputStream errors;
     private final Thread reader;
@@ -71,7 +73,11 @@ final class ErrorTail {
     private List<String> lines() {
         await(2_000);
         synchronized (this) {
-            return new String(tail, StandardCharsets.UTF_8).lines().map(Excerpt::of).filter(line -> !line.isBlank()).toList();
+            return new String(tail, StandardCharsets.UTF_8)
+                    .lines()
+                    .map(Excerpt::of)
+                    .filter(line -> !line.isBlank())
+                    .toList();
         }
     }
 
@@ -85,6 +91,7 @@ final class ErrorTail {
         List<String> lines = lines();
         return lines.isEmpty()
                 ? "standard error: empty"
-                : "end of standard error:\n    " + String.join("\n    ", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
+                : "end of standard error:\n    "
+                        + String.join("\n    ", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
     }
 }

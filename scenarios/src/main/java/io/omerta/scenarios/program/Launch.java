@@ -1,19 +1,20 @@
 package io.omerta.scenarios.program;
 
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario.InputFile;
+import io.omerta.scenarios.model.ScenarioFolder;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.io.File;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.omerta.scenarios.model.InvalidInputException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.omerta.scenarios.model.ScenarioFolder;
 import java.util.stream.Stream;
+
 /**
  * How a program is started. Equal launches can share processes.
  *
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
  * @param named the recorded files and folders as the scenario names them, relative to the working directory
  * @param files each recorded file, relative to the scenario's folder
  */
-public record Launch(List<String> command, ScenarioFolder folder, String directory, List<String> named, List<InputFile> files) {
+public record Launch(
+        List<String> command, ScenarioFolder folder, String directory, List<String> named, List<InputFile> files) {
     private static final String PYTHON_SOURCES = "node/python/src";
 
     Process start() {
@@ -37,11 +39,15 @@ public record Launch(List<String> command, ScenarioFolder folder, String directo
             environment.put("OMERTA_PROGRAM_FILES", String.join("\n", named));
             environment.putIfAbsent("PYTHONHASHSEED", "0"); // else sets of strings have another order in each process
             environment.putIfAbsent("PYTHONDONTWRITEBYTECODE", "1");
-            pythonSources().ifPresent(sources -> environment.merge("PYTHONPATH", sources.toString(), (own, ours) -> own + File.pathSeparator + ours));
+            pythonSources()
+                    .ifPresent(sources -> environment.merge(
+                            "PYTHONPATH", sources.toString(), (own, ours) -> own + File.pathSeparator + ours));
             return builder.start();
         } catch (IOException e) {
-            String reason = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage()).replaceFirst("^error=\\d+, ", "");
-            throw new InvalidInputException("cannot start \"" + command.get(0) + "\" of workload.command: " + reason + "; " + remedy(), e);
+            String reason = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage())
+                    .replaceFirst("^error=\\d+, ", "");
+            throw new InvalidInputException(
+                    "cannot start \"" + command.get(0) + "\" of workload.command: " + reason + "; " + remedy(), e);
         }
     }
 
@@ -53,7 +59,9 @@ public record Launch(List<String> command, ScenarioFolder folder, String directo
         if (program.contains(" ")) {
             return "give each word on its own, as in [python3, model.py]";
         }
-        return Files.exists(original().resolve(program)) ? "write ./" + program : "install it, add its folder to PATH, or give its path";
+        return Files.exists(original().resolve(program))
+                ? "write ./" + program
+                : "install it, add its folder to PATH, or give its path";
     }
 
     private Path original() {
@@ -79,17 +87,21 @@ public record Launch(List<String> command, ScenarioFolder folder, String directo
     Path copyTo(Path root) throws IOException {
         for (InputFile file : files) {
             Path path = folder.path().resolve(file.path());
-            Path copy = Path.of(root.toString(), path.toAbsolutePath().normalize().toString());
+            Path copy =
+                    Path.of(root.toString(), path.toAbsolutePath().normalize().toString());
             Files.createDirectories(copy.resolveSibling(""));
             Files.write(copy, recorded(path)).toFile().setExecutable(true);
         }
-        return Files.createDirectories(Path.of(root.toString(), original().normalize().toString()));
+        return Files.createDirectories(
+                Path.of(root.toString(), original().normalize().toString()));
     }
 
     /** The Python package of this installation or checkout, so that a model runs without installing it. */
     private static Optional<Path> pythonSources() {
         String home = System.getProperty("omerta.home");
-        Path start = home != null ? Path.of(home) : Path.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1)[0]);
+        Path start = home != null
+                ? Path.of(home)
+                : Path.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1)[0]);
         // A checkout has its jar and classes in node/target.
         return Stream.iterate(start.toAbsolutePath(), Objects::nonNull, Path::getParent)
                 .limit(home != null ? 1 : 5)

@@ -1,16 +1,17 @@
 package io.omerta.scenarios.program;
 
-import java.util.HashMap;
+import io.omerta.scenarios.load.plugin.TemporaryFolder;
+import io.omerta.sim.kernel.VirtualTime;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.omerta.sim.kernel.VirtualTime;
-import io.omerta.scenarios.load.plugin.TemporaryFolder;
+
 /** Lends processes to replications, since starting an interpreter costs more than most runs of a hunt. No process outlives the JVM. */
 public final class ProcessPool {
     static final ProcessPool SHARED = new ProcessPool();
@@ -34,7 +35,10 @@ public final class ProcessPool {
     /** CPU time of all programs so far. */
     public static long cpuNanos() {
         synchronized (SHARED) {
-            return SHARED.endedCpuNanos + Stream.concat(SHARED.lent.stream(), SHARED.idle.keySet().stream()).mapToLong(ProgramProcess::cpuNanos).sum();
+            return SHARED.endedCpuNanos
+                    + Stream.concat(SHARED.lent.stream(), SHARED.idle.keySet().stream())
+                            .mapToLong(ProgramProcess::cpuNanos)
+                            .sum();
         }
     }
 

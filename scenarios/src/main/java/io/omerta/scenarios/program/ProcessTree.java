@@ -1,11 +1,12 @@
 package io.omerta.scenarios.program;
 
-import java.time.Duration;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.nio.file.Path;
+
 /** A child process with those that it has started, as wrappers such as {@code sh} or {@code go run} do. Safe for any thread. */
 final class ProcessTree {
     private final ProcessHandle root;
@@ -28,7 +29,8 @@ final class ProcessTree {
     }
 
     synchronized long cpuNanos() {
-        cpuNanos.replaceAll((member, before) -> Math.max(before, member.info().totalCpuDuration().map(Duration::toNanos).orElse(0L)));
+        cpuNanos.replaceAll((member, before) -> Math.max(
+                before, member.info().totalCpuDuration().map(Duration::toNanos).orElse(0L)));
         return cpuNanos.values().stream().mapToLong(Long::longValue).sum();
     }
 
@@ -36,7 +38,9 @@ final class ProcessTree {
         discover();
         // An orphan is no longer a descendant, but would keep the reader of the pipe waiting for ever.
         if (outputPipe.startsWith("pipe:[") && !outputPipe.equals(output(ProcessHandle.current()))) {
-            ProcessHandle.allProcesses().filter(other -> output(other).equals(outputPipe)).forEach(orphan -> cpuNanos.putIfAbsent(orphan, 0L));
+            ProcessHandle.allProcesses()
+                    .filter(other -> output(other).equals(outputPipe))
+                    .forEach(orphan -> cpuNanos.putIfAbsent(orphan, 0L));
         }
         cpuNanos();
         cpuNanos.keySet().forEach(ProcessHandle::destroyForcibly);
@@ -45,7 +49,8 @@ final class ProcessTree {
     /** What a process has as standard output; empty except on Linux. */
     private static String output(ProcessHandle process) {
         try {
-            return Files.readSymbolicLink(Path.of("/proc", Long.toString(process.pid()), "fd/1")).toString();
+            return Files.readSymbolicLink(Path.of("/proc", Long.toString(process.pid()), "fd/1"))
+                    .toString();
         } catch (IOException unknown) {
             return "";
         }

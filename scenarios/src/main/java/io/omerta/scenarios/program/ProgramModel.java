@@ -1,33 +1,34 @@
 package io.omerta.scenarios.program;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.omerta.sim.network.Network;
+import io.omerta.sim.network.NodeLifecycle;
+import io.omerta.sim.network.overlay.Overlay;
+import io.omerta.sim.network.workload.Invariant;
+import io.omerta.sim.network.workload.WorkloadContext;
+import io.omerta.sim.record.Highlights;
+import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.Notice;
+import io.omerta.sim.study.Panel;
+import io.omerta.sim.study.Records;
+import io.omerta.sim.study.ReplicationFindings;
+import io.omerta.sim.study.ReplicationModel;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.stream.Collectors;
-import io.omerta.sim.record.Highlights;
-import java.util.stream.IntStream;
-import io.omerta.sim.network.workload.Invariant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import io.omerta.sim.network.Network;
-import io.omerta.sim.network.NodeLifecycle;
-import io.omerta.sim.study.Notice;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.omerta.sim.stats.Observation;
 import java.util.Optional;
-import io.omerta.sim.network.overlay.Overlay;
-import io.omerta.sim.study.Panel;
-import io.omerta.sim.study.Records;
-import io.omerta.sim.study.ReplicationFindings;
-import io.omerta.sim.study.ReplicationModel;
 import java.util.Set;
-import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.omerta.sim.network.workload.WorkloadContext;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import org.jspecify.annotations.Nullable;
+
 /** Passes the events of one replication to a program and carries out its effects. */
 public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     /** The property that the program neither exits nor hangs. */
@@ -78,7 +79,9 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
             dialogue = opened;
             long seed = context.streams().stream("program").nextLong() >>> 11; // exact as a double
             if (!opened.reset(seed, network.nodes()).equals(declaration)) {
-                throw opened.refusal(new InvalidAnswer("the declaration differs from that of an earlier reset; it may depend only on \"nodes\" and \"settings\""));
+                throw opened.refusal(
+                        new InvalidAnswer(
+                                "the declaration differs from that of an earlier reset; it may depend only on \"nodes\" and \"settings\""));
             }
             simulation.run();
             event.setLength(0);
@@ -94,11 +97,14 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public void onRestart(int node) {
-        begin("start", node).append(",\"name\":").append(quoted(network.population().id(node)));
+        begin("start", node)
+                .append(",\"name\":")
+                .append(quoted(network.population().id(node)));
         Overlay overlay = context.overlay();
         int degree = overlay.degree(node);
         if (!overlay.isComplete()) {
-            event.append(IntStream.range(0, degree).mapToObj(i -> Integer.toString(overlay.neighbour(node, i)))
+            event.append(IntStream.range(0, degree)
+                    .mapToObj(i -> Integer.toString(overlay.neighbour(node, i)))
                     .collect(Collectors.joining(",", ",\"neighbours\":[", "]")));
         }
         step(node, NO_BODY);
@@ -121,7 +127,12 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     private StringBuilder begin(String name, int node) {
         event.setLength(0);
-        return event.append("{\"event\":\"").append(name).append("\",\"node\":").append(node).append(",\"now\":").append(network.clockNanos(node));
+        return event.append("{\"event\":\"")
+                .append(name)
+                .append("\",\"node\":")
+                .append(node)
+                .append(",\"now\":")
+                .append(network.clockNanos(node));
     }
 
     /** Text as a JSON string. */
@@ -145,12 +156,14 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                 apply(node, effect);
             }
             if (network.kernel().pending() > PENDING_MAX) {
-                throw new InvalidAnswer("more than 5,000,000 messages and timers are pending, the limit; look for a message that every receiver forwards again");
+                throw new InvalidAnswer(
+                        "more than 5,000,000 messages and timers are pending, the limit; look for a message that every receiver forwards again");
             }
         } catch (InvalidAnswer wrong) {
             throw program.refusal(wrong);
         } catch (NoAnswer ended) {
-            failure = String.format(Locale.ROOT, "first at %.6f s: %s", network.kernel().now() / 1e9, ended.getMessage());
+            failure = String.format(
+                    Locale.ROOT, "first at %.6f s: %s", network.kernel().now() / 1e9, ended.getMessage());
             metrics.values().forEach(Samples::clear); // a part of a run would bias the means
             network.kernel().stop();
         }
@@ -167,10 +180,12 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                 String detail = effect.detail();
                 network.reportState(present(node, effect), effect.text("name"), () -> detail);
             }
-            case SAMPLE -> Declaration.find(metrics, effect.text("name"), "metrics").add(network.kernel().now(), node, effect.number("value"));
+            case SAMPLE -> Declaration.find(metrics, effect.text("name"), "metrics")
+                    .add(network.kernel().now(), node, effect.number("value"));
             case CHECK -> {
                 String detail = effect.detail();
-                Declaration.find(invariants, effect.text("id"), "checks").require(effect.flag("ok"), () -> detail.isEmpty() ? place(node) : Excerpt.of(detail));
+                Declaration.find(invariants, effect.text("id"), "checks")
+                        .require(effect.flag("ok"), () -> detail.isEmpty() ? place(node) : Excerpt.of(detail));
             }
             case WARN -> warn(Excerpt.of(effect.text("text")), effect.has("unanimous") && effect.flag("unanimous"));
         }
@@ -182,14 +197,16 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     private static int present(int node, Effect effect) {
         if (node == NO_NODE) {
-            throw new InvalidAnswer("\"" + effect.kind() + "\" cannot follow the end of the run; allowed: sample, check, warn");
+            throw new InvalidAnswer(
+                    "\"" + effect.kind() + "\" cannot follow the end of the run; allowed: sample, check, warn");
         }
         return node;
     }
 
     private int running(int node, Effect effect) {
         if (!network.isUp(present(node, effect))) {
-            throw new InvalidAnswer("a crashed node cannot do \"" + effect.kind() + "\"; allowed: state, sample, check, warn");
+            throw new InvalidAnswer(
+                    "a crashed node cannot do \"" + effect.kind() + "\"; allowed: state, sample, check, warn");
         }
         return node;
     }
@@ -198,7 +215,8 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         int to = (int) send.integer("to", "a node", network.nodes() - 1L);
         int kind = Declaration.find(messageKinds, send.text("type"), "messages");
         Body body = send.body();
-        int bytes = send.has("bytes") ? (int) send.integer("bytes", "a whole number", Integer.MAX_VALUE) : body.json.length;
+        int bytes =
+                send.has("bytes") ? (int) send.integer("bytes", "a whole number", Integer.MAX_VALUE) : body.json.length;
         network.send(from, to, kind, bytes, body.hash(), body);
     }
 
@@ -220,7 +238,9 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public List<Observation> observations() {
-        return metrics.values().stream().flatMap(samples -> samples.observations(failure.isEmpty()).stream()).toList();
+        return metrics.values().stream()
+                .flatMap(samples -> samples.observations(failure.isEmpty()).stream())
+                .toList();
     }
 
     @Override
@@ -237,19 +257,28 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     public List<ReplicationFindings.Check> checks() {
         List<ReplicationFindings.Check> checks = new ArrayList<>();
         invariants.values().forEach(invariant -> checks.add(invariant.check()));
-        checks.add(new ReplicationFindings.Check(COMPLETES, "the program neither exits nor hangs", failure.isEmpty(), failure.isEmpty() ? "it answered every event" : failure));
+        checks.add(new ReplicationFindings.Check(
+                COMPLETES,
+                "the program neither exits nor hangs",
+                failure.isEmpty(),
+                failure.isEmpty() ? "it answered every event" : failure));
         Optional.ofNullable(dialogue).flatMap(Dialogue::determinism).ifPresent(checks::add);
         return checks;
     }
 
     @Override
     public Highlights highlights() {
-        String answer = metrics.values().stream().limit(3).map(samples -> "mean " + samples.label() + " {" + samples.metric() + "}").collect(Collectors.joining("; "));
-        return new Highlights(answer, metrics.values().stream().map(Samples::metric).toList(), List.of());
+        String answer = metrics.values().stream()
+                .limit(3)
+                .map(samples -> "mean " + samples.label() + " {" + samples.metric() + "}")
+                .collect(Collectors.joining("; "));
+        return new Highlights(
+                answer, metrics.values().stream().map(Samples::metric).toList(), List.of());
     }
 
     @Override
     public List<Notice> notices() {
-        return Stream.concat(warnings.stream(), metrics.values().stream().flatMap(Samples::notice)).toList();
+        return Stream.concat(warnings.stream(), metrics.values().stream().flatMap(Samples::notice))
+                .toList();
     }
 }

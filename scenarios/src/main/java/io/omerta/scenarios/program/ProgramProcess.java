@@ -1,16 +1,17 @@
 package io.omerta.scenarios.program;
 
-import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CountDownLatch;
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.schema.Dimension;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import io.omerta.sim.kernel.VirtualTime;
+import java.util.concurrent.atomic.AtomicLong;
+
 /**
  * A running program and its pipes. The replication's own thread blocks on them, since handing lines between threads would double
  * the cost of an event; the pool's watchdog ends a wait by killing the process.
@@ -85,7 +86,8 @@ final class ProgramProcess {
 
     private void fill() throws IOException {
         if (filled == LINE_BYTES_MAX) {
-            throw new InvalidAnswer("the line is longer than 16 MiB, the limit for one answer; to model a large message, set \"bytes\" and leave the data out");
+            throw new InvalidAnswer(
+                    "the line is longer than 16 MiB, the limit for one answer; to model a large message, set \"bytes\" and leave the data out");
         }
         if (filled == buffer.length) {
             buffer = Arrays.copyOf(buffer, 2 * filled);
@@ -100,8 +102,9 @@ final class ProgramProcess {
     /** Output after the answer would be taken for the answer to the next event. */
     void requireOneLine() {
         if (filled > lineEnd + 1) {
-            throw new InvalidAnswer("more output follows it: " + Excerpt.of(Arrays.copyOfRange(buffer, lineEnd + 1, filled), 0)
-                    + "; write exactly one line for each event, and print everything else to standard error");
+            throw new InvalidAnswer(
+                    "more output follows it: " + Excerpt.of(Arrays.copyOfRange(buffer, lineEnd + 1, filled), 0)
+                            + "; write exactly one line for each event, and print everything else to standard error");
         }
     }
 
@@ -119,7 +122,8 @@ final class ProgramProcess {
         kill();
         try {
             // Ctrl-C reaches the program before our shutdown begins, and is not its failure.
-            if (shutdown.await(hasExited && SIGNAL_STATUSES.contains(process.exitValue()) ? 2_000 : 50, TimeUnit.MILLISECONDS)) {
+            if (shutdown.await(
+                    hasExited && SIGNAL_STATUSES.contains(process.exitValue()) ? 2_000 : 50, TimeUnit.MILLISECONDS)) {
                 Thread.sleep(1_000); // for the other shutdown hooks to cancel the run
                 throw new CancellationException("interrupted");
             }
@@ -131,7 +135,9 @@ final class ProgramProcess {
             return new NoAnswer("the program did not answer within " + Dimension.DURATION.format(allowedNanos)
                     + "; end each answer with a newline and flush it, or raise workload.timeout");
         }
-        return new NoAnswer((hasExited ? "the program exited with status " + process.exitValue() : "the program closed its standard input or output")
+        return new NoAnswer((hasExited
+                        ? "the program exited with status " + process.exitValue()
+                        : "the program closed its standard input or output")
                 + errors.cause().map(cause -> ": " + cause).orElse(""));
     }
 

@@ -1,16 +1,17 @@
 package io.omerta.scenarios.program;
 
-import java.util.List;
-import io.omerta.sim.network.workload.ModelledWorkload;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.omerta.sim.study.ReplicationModel;
 import io.omerta.scenarios.model.Scenario;
-import java.util.stream.Stream;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
+import io.omerta.sim.study.ReplicationModel;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** A program as a workload. Reading a scenario never starts it; {@link #declare} and running do. */
 public final class ProgramSpec implements ModelledWorkload {
     public static final String TYPE = "program";
@@ -34,7 +35,9 @@ public final class ProgramSpec implements ModelledWorkload {
 
     /** The scenario's program, or null if it has another workload. */
     public static @Nullable ProgramSpec of(Scenario scenario) {
-        return scenario.subject() instanceof Subject.Mesh mesh && mesh.workload() instanceof ProgramSpec program ? program : null;
+        return scenario.subject() instanceof Subject.Mesh mesh && mesh.workload() instanceof ProgramSpec program
+                ? program
+                : null;
     }
 
     /**
@@ -72,7 +75,9 @@ public final class ProgramSpec implements ModelledWorkload {
     private static Stream<ProgramSpec> all(Scenario scenario) {
         Sweep sweep = scenario.sweep();
         List<Variant> points = sweep == null || sweep.sensitivity() != null ? List.of() : sweep.points();
-        return Stream.concat(Stream.ofNullable(of(scenario)), Stream.concat(scenario.variants().stream(), points.stream()).flatMap(each -> all(each.scenario())));
+        return Stream.concat(
+                Stream.ofNullable(of(scenario)),
+                Stream.concat(scenario.variants().stream(), points.stream()).flatMap(each -> all(each.scenario())));
     }
 
     /** Whether a program of the scenario has not been asked yet, so that its metrics and checks are unknown. */
@@ -118,8 +123,11 @@ public final class ProgramSpec implements ModelledWorkload {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof ProgramSpec spec && launch.equals(spec.launch) && settingsJson.equals(spec.settingsJson)
-                && timeoutNanos == spec.timeoutNanos && listsFiles == spec.listsFiles;
+        return other instanceof ProgramSpec spec
+                && launch.equals(spec.launch)
+                && settingsJson.equals(spec.settingsJson)
+                && timeoutNanos == spec.timeoutNanos
+                && listsFiles == spec.listsFiles;
     }
 
     @Override

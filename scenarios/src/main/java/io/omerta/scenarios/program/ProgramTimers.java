@@ -1,12 +1,13 @@
 package io.omerta.scenarios.program;
 
+import io.omerta.sim.network.Network;
+import io.omerta.sim.network.TimerHandler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.omerta.sim.network.Network;
-import org.jspecify.annotations.Nullable;
 import java.util.stream.Stream;
-import io.omerta.sim.network.TimerHandler;
+import org.jspecify.annotations.Nullable;
+
 /** The timers of a program's nodes, by node and id. */
 final class ProgramTimers {
     /** Of the one timer that needs no id. */
@@ -25,7 +26,9 @@ final class ProgramTimers {
     /** @param onExpiry receives the node and the id */
     ProgramTimers(Network network, TimerHandler onExpiry) {
         this.network = network;
-        this.byNode = Stream.<Map<Long, Running>>generate(HashMap::new).limit(network.nodes()).toList();
+        this.byNode = Stream.<Map<Long, Running>>generate(HashMap::new)
+                .limit(network.nodes())
+                .toList();
         this.kind = network.timerKindWithBody("wake", (node, id, started) -> {
             Running running = byNode.get(node).get(id);
             if (running != null && started instanceof Long own && own == running.serial()) {
@@ -38,7 +41,8 @@ final class ProgramTimers {
     void start(int node, Effect wake) {
         long id = id(wake);
         serial++;
-        stop(byNode.get(node).put(id, new Running(network.startTimer(node, kind, wake.nanos("after"), id, serial), serial)));
+        stop(byNode.get(node)
+                .put(id, new Running(network.startTimer(node, kind, wake.nanos("after"), id, serial), serial)));
     }
 
     void cancel(int node, Effect cancel) {

@@ -1,18 +1,19 @@
 package io.omerta.scenarios.program;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import io.omerta.sim.record.Chart;
-import io.omerta.sim.study.CurvePanel;
-import io.omerta.sim.stats.EmpiricalDistribution;
-import java.util.stream.IntStream;
-import java.util.List;
 import io.omerta.sim.record.MetricKind;
-import io.omerta.sim.study.Notice;
+import io.omerta.sim.stats.EmpiricalDistribution;
 import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.CurvePanel;
+import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /** The values that a program reports for one metric in one replication. */
 final class Samples {
     /** Rows of all replications stay in memory until the run is written. */
@@ -82,11 +83,20 @@ final class Samples {
         }
         EmpiricalDistribution distribution = distribution();
         double[] percentiles = IntStream.rangeClosed(0, 100).asDoubleStream().toArray();
-        double[] quantiles = Arrays.stream(percentiles).map(p -> distribution.quantile(p / 100)).toArray();
-        return Stream.of(new CurvePanel("program-" + name.replace('_', '-'), "Distribution of " + label(),
+        double[] quantiles = Arrays.stream(percentiles)
+                .map(p -> distribution.quantile(p / 100))
+                .toArray();
+        return Stream.of(new CurvePanel(
+                "program-" + name.replace('_', '-'),
+                "Distribution of " + label(),
                 "Percentiles of the program's samples, averaged over replications.",
-                Chart.Axis.linear("percentile", ""), Chart.Axis.linear(label(), unit), percentiles,
-                List.of(new CurvePanel.Curve(label(), quantiles, false)), Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY, false));
+                Chart.Axis.linear("percentile", ""),
+                Chart.Axis.linear(label(), unit),
+                percentiles,
+                List.of(new CurvePanel.Curve(label(), quantiles, false)),
+                Double.NEGATIVE_INFINITY,
+                Double.POSITIVE_INFINITY,
+                false));
     }
 
     Records records() {
@@ -94,7 +104,11 @@ final class Samples {
     }
 
     Stream<Notice> notice() {
-        return count <= ROWS_MAX ? Stream.empty() : Stream.of(Notice.warning(metric(),
-                "samples-" + name + ".csv.gz has only the first 100,000 samples of a replication; the metrics use all"));
+        return count <= ROWS_MAX
+                ? Stream.empty()
+                : Stream.of(Notice.warning(
+                        metric(),
+                        "samples-" + name
+                                + ".csv.gz has only the first 100,000 samples of a replication; the metrics use all"));
     }
 }

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.program;
 
 import io.omerta.scenarios.model.Scenario;
+
 /**
  * How a replication's program is watched. It does not affect the trace.
  *
@@ -16,7 +17,9 @@ public record Supervision(boolean showsErrors, long comparedEvents) {
 
     /** The last replication is compared: its process has served others, so state that survives a reset shows as well. */
     public static Supervision of(Scenario scenario, int replication) {
-        int certain = scenario.precision() == null ? scenario.replications() : scenario.precision().rule().atLeast();
+        int certain = scenario.precision() == null
+                ? scenario.replications()
+                : scenario.precision().rule().atLeast();
         long events = certain == 1 ? EVENTS_OF_ONLY_REPLICATION : Long.MAX_VALUE;
         return new Supervision(replication == 0, replication == certain - 1 ? events : 0);
     }

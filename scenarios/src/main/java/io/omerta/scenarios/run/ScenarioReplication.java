@@ -1,9 +1,9 @@
 package io.omerta.scenarios.run;
 
-import io.omerta.scenarios.program.ProgramSpec;
-import io.omerta.scenarios.program.Supervision;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.program.ProgramSpec;
+import io.omerta.scenarios.program.Supervision;
 import io.omerta.scenarios.run.model.AgentServices;
 import io.omerta.scenarios.run.model.MeshModel;
 import io.omerta.scenarios.run.model.ScenarioModel;
@@ -102,7 +102,8 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
         };
         // One event may be a day of a whole society, or the wait for a language model or a program.
         if (drawn.subject() instanceof Subject.Economy
-                || ProgramSpec.of(drawn) != null || !AgentServices.agentsOf(drawn).isEmpty()) {
+                || ProgramSpec.of(drawn) != null
+                || !AgentServices.agentsOf(drawn).isEmpty()) {
             trace.atEvents(report);
         } else {
             trace.atMarks(report);

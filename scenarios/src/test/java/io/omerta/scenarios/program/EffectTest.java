@@ -1,20 +1,30 @@
 package io.omerta.scenarios.program;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.io.IOException;
-import java.util.List;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Random;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
 class EffectTest {
-    private static final List<String> SCALARS = List.of("0", "-1.50e+3", "123456789012345678901234567890", "true", "null", "\"\"", "\"é\\n\\\"]}\"", "\"\\u00e9😀\"");
+    private static final List<String> SCALARS = List.of(
+            "0",
+            "-1.50e+3",
+            "123456789012345678901234567890",
+            "true",
+            "null",
+            "\"\"",
+            "\"é\\n\\\"]}\"",
+            "\"\\u00e9😀\"");
 
     private final Random random = new Random(1);
 
@@ -28,9 +38,11 @@ class EffectTest {
 
     private byte[] send(String body) {
         String blank = " ".repeat(random.nextInt(2));
-        List<String> fields = new ArrayList<>(List.of("\"do\":\"send\"", "\"to\":1e0", "\"body\":" + blank + body + blank));
+        List<String> fields =
+                new ArrayList<>(List.of("\"do\":\"send\"", "\"to\":1e0", "\"body\":" + blank + body + blank));
         Collections.shuffle(fields, random);
-        return ("[{" + String.join(",", fields) + "}]" + (random.nextBoolean() ? "\r" : "")).getBytes(StandardCharsets.UTF_8);
+        return ("[{" + String.join(",", fields) + "}]" + (random.nextBoolean() ? "\r" : ""))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     @Test

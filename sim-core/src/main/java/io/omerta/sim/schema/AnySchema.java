@@ -39,6 +39,4 @@ public record AnySchema(String summary, String example) implements SchemaNode<Ya
     public JsonObject jsonSchema(Extensions extensions) {
         return JsonObject.type("object");
     }
-
-    
 }

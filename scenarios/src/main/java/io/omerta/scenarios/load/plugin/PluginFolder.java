@@ -1,6 +1,5 @@
 package io.omerta.scenarios.load.plugin;
 
-import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
@@ -12,6 +11,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Which files a plug-in consists of that is a folder: those are compiled or loaded, hashed, and kept with results. */
 public final class PluginFolder {
@@ -24,7 +24,10 @@ public final class PluginFolder {
     public static List<Path> files(Path folder) throws IOException {
         List<Path> files = walk(folder, below -> false, Integer.MAX_VALUE);
         boolean hasSources = files.stream().anyMatch(PluginFolder::isSource);
-        return files.stream().filter(file -> !hasSources || isSource(file)).sorted().toList();
+        return files.stream()
+                .filter(file -> !hasSources || isSource(file))
+                .sorted()
+                .toList();
     }
 
     /** Up to {@code most} files of any kind, unsorted, also leaving out the folders that {@code skips} accepts. */
@@ -42,7 +45,9 @@ public final class PluginFolder {
                     @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                         if (attributes.isRegularFile()) {
-                            files.add(file); } return files.size() < most ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+                            files.add(file);
+                        }
+                        return files.size() < most ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
                     }
 
                     @Override

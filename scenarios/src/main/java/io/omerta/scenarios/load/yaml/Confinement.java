@@ -34,7 +34,8 @@ public record Confinement(List<Path> scenarios, Path results, boolean programs) 
 
     /** Why this process starts no program of a scenario; nothing if it may. No folder is exempt, since any command can be set. */
     public static Optional<String> againstPrograms() {
-        return Optional.ofNullable(OF_PROCESS).filter(confined -> !confined.programs)
+        return Optional.ofNullable(OF_PROCESS)
+                .filter(confined -> !confined.programs)
                 .map(confined -> "agents start programs only if their owner allows it with \"omerta mcp --programs\"");
     }
 

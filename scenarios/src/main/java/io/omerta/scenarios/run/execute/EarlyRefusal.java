@@ -1,10 +1,10 @@
 package io.omerta.scenarios.run.execute;
 
-import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import io.omerta.sim.random.RandomStreams;
 import java.util.List;

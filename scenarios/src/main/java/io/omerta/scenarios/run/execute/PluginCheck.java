@@ -1,16 +1,15 @@
 package io.omerta.scenarios.run.execute;
 
-import io.omerta.scenarios.program.ProgramModel;
-import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.program.ProgramModel;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.replication.Replications;
 import io.omerta.sim.study.ReplicationFindings;
-import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -23,11 +22,19 @@ final class PluginCheck {
 
     /** One verdict, or none where there is nothing to check. */
     static List<Verdict> of(Scenario scenario, List<ReplicationFindings> findings) {
-        for (ReplicationFindings replication : ProgramSpec.of(scenario) == null ? List.<ReplicationFindings>of() : findings) {
+        for (ReplicationFindings replication :
+                ProgramSpec.of(scenario) == null ? List.<ReplicationFindings>of() : findings) {
             for (ReplicationFindings.Check check : replication.checks()) {
-                if (check.id().equals(ProgramModel.REPEATS) && !(check.held() && hasPlugins(scenario) && findings.size() > 1)) {
-                    return List.of(new Verdict(check.id(), "always", check.statement(), check.held() ? Outcome.HELD : Outcome.VIOLATED,
-                            "in replication " + replication.trace().index() + ", " + check.measured(), "", ""));
+                if (check.id().equals(ProgramModel.REPEATS)
+                        && !(check.held() && hasPlugins(scenario) && findings.size() > 1)) {
+                    return List.of(new Verdict(
+                            check.id(),
+                            "always",
+                            check.statement(),
+                            check.held() ? Outcome.HELD : Outcome.VIOLATED,
+                            "in replication " + replication.trace().index() + ", " + check.measured(),
+                            "",
+                            ""));
                 }
             }
         }
@@ -39,8 +46,7 @@ final class PluginCheck {
     }
 
     private static List<Verdict> rerun(Scenario scenario, List<ReplicationFindings> findings) {
-        if (findings.size() < 2
-                || !hasPlugins(scenario)) {
+        if (findings.size() < 2 || !hasPlugins(scenario)) {
             return List.of();
         }
         String first = findings.get(0).trace().sha256();

@@ -1,8 +1,5 @@
 package io.omerta.scenarios.run.folder;
 
-import java.util.Objects;
-import io.omerta.scenarios.program.ProgramSpec;
-import java.util.function.UnaryOperator;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.load.plugin.PluginContent;
@@ -12,6 +9,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
 import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.sim.agents.llm.Conversations;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +18,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -91,11 +91,21 @@ public final class RunInputs {
 
     /** A program finds its files by relative paths, so all keep their places below their common folder. */
     private void placeAsTree() throws IOException {
-        List<String> files = ShippedFiles.others(scenario).stream().map(InputFile::path).toList();
-        ScenarioDraft.of(scenario).withFilesAt(Map.of(), name -> workingDirectories.computeIfAbsent(name, any -> absolute(name).toString()));
-        Path root = Stream.concat(files.stream().map(file -> absolute(file).resolveSibling("")), workingDirectories.keySet().stream().map(this::absolute))
-                .reduce(RunInputs::commonFolder).orElse(directory());
-        UnaryOperator<String> copy = name -> Path.of(FOLDER, "files").resolve(root.relativize(absolute(name))).toString();
+        List<String> files =
+                ShippedFiles.others(scenario).stream().map(InputFile::path).toList();
+        ScenarioDraft.of(scenario)
+                .withFilesAt(
+                        Map.of(),
+                        name -> workingDirectories.computeIfAbsent(
+                                name, any -> absolute(name).toString()));
+        Path root = Stream.concat(
+                        files.stream().map(file -> absolute(file).resolveSibling("")),
+                        workingDirectories.keySet().stream().map(this::absolute))
+                .reduce(RunInputs::commonFolder)
+                .orElse(directory());
+        UnaryOperator<String> copy = name -> Path.of(FOLDER, "files")
+                .resolve(root.relativize(absolute(name)))
+                .toString();
         files.forEach(file -> names.put(file, copy.apply(file)));
         // A program without recorded files can only run where it is.
         if (ProgramSpec.recordsFiles(scenario)) {
@@ -187,7 +197,9 @@ public final class RunInputs {
     /** The scenario with every default written out, which names the copies: they are found relative to the run's folder. */
     String scenarioText() {
         if (!workingDirectories.isEmpty()) {
-            return ScenarioDraft.of(scenario).withFilesAt(names, name -> workingDirectories.getOrDefault(name, name)).text();
+            return ScenarioDraft.of(scenario)
+                    .withFilesAt(names, name -> workingDirectories.getOrDefault(name, name))
+                    .text();
         }
         return names.isEmpty()
                 ? scenario.resolvedYaml()

@@ -1,10 +1,10 @@
 package io.omerta.scenarios.run.model;
 
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.program.Supervision;
-import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.KernelReplication;
 import io.omerta.sim.kernel.KernelSimulator;

@@ -1,7 +1,5 @@
 package io.omerta.scenarios.run.model;
 
-import java.util.Optional;
-import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.load.ScenarioText;
 import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.model.Attack.Claim;
@@ -11,6 +9,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.PublishedFigure;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.schema.text.NearestMatch;
 import io.omerta.sim.stats.Observation;
@@ -18,6 +17,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -79,7 +79,8 @@ public final class UnmeasuredMetric {
 
     /** A program that has not been asked may declare any metric. */
     private static boolean isUnknown(Scenario scenario, String metric, Set<String> measured) {
-        return !measured.contains(metric) && !(metric.startsWith(ProgramSpec.TYPE + ".") && ProgramSpec.isUndeclared(scenario));
+        return !measured.contains(metric)
+                && !(metric.startsWith(ProgramSpec.TYPE + ".") && ProgramSpec.isUndeclared(scenario));
     }
 
     private static void refuseIn(Scenario scenario) {
@@ -234,7 +235,11 @@ public final class UnmeasuredMetric {
     /** One that has not run, and is not going to. */
     public static ScenarioModel model(Scenario scenario) {
         return new ScenarioModel(
-                scenario, scenario.seed(), new PrimitiveKernel(scenario.queue()), AgentServices.recorded(scenario), false);
+                scenario,
+                scenario.seed(),
+                new PrimitiveKernel(scenario.queue()),
+                AgentServices.recorded(scenario),
+                false);
     }
 
     private static InvalidInputException refusal(

@@ -1,7 +1,7 @@
 package io.omerta.scenarios.run.view;
 
-import io.omerta.scenarios.program.Body;
 import io.omerta.reports.view.Recording;
+import io.omerta.scenarios.program.Body;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeObserver.Message;

@@ -1,0 +1,173 @@
+// Command etcd-raft runs etcd's unchanged Raft library as the nodes of an Omerta simulation.
+package main
+
+import (
+	"bytes"
+	cryptorand "crypto/rand"
+	"encoding/json"
+	"fmt"
+	"io"
+	"log"
+	"maps"
+	"math/rand"
+	"runtime"
+	"slices"
+	"time"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
+)
+
+const tick = 100 * time.Millisecond
+
+type settings struct {
+	ElectionTicks int  `json:"election_ticks"`
+	StoreVote     bool `json:"store_vote"`
+}
+
+type server struct {
+	name string
+	raft *raft.RawNode       // lost in a crash
+	disk *raft.MemoryStorage // survives it
+}
+
+// cluster is all state of one replication.
+type cluster struct {
+	settings
+	random    *rand.Rand
+	servers   []server
+	leaders   map[uint64]string // by term
+	committed map[uint64]string // by index
+	effects   []effect
+}
+
+func main() {
+	runtime.GOMAXPROCS(1) // events come one at a time
+	raft.SetLogger(&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)})
+	serve(new(cluster).handle)
+}
+
+func (c *cluster) handle(e event) []effect {
+	c.effects = nil
+	switch e.Event {
+	case "reset":
+		c.reset(e)
+	case "start":
+		c.start(&c.servers[e.Node], e)
+	case "wake":
+		c.tick(&c.servers[e.Node], e.Now)
+	case "message":
+		var message raftpb.Message
+		must(json.Unmarshal(e.Body, &message))
+		must(c.servers[e.Node].raft.Step(message))
+		c.advance(&c.servers[e.Node], e.Now)
+	case "crash":
+		c.servers[e.Node].raft = nil
+		if e.DiskLost {
+			c.servers[e.Node].disk = nil
+		}
+	}
+	return c.effects
+}
+
+func (c *cluster) emit(e effect) {
+	c.effects = append(c.effects, e)
+}
+
+func (c *cluster) reset(e event) {
+	*c = cluster{
+		random:    rand.New(rand.NewSource(e.Seed)),
+		servers:   make([]server, e.Nodes),
+		leaders:   map[uint64]string{},
+		committed: map[uint64]string{},
+	}
+	cryptorand.Reader = c.random // the library draws its election timeouts from here
+	decoder := json.NewDecoder(bytes.NewReader(e.Settings))
+	decoder.DisallowUnknownFields()
+	must(decoder.Decode(&c.settings))
+	c.emit(effect{
+		"do":       "declare",
+		"messages": slices.Sorted(maps.Keys(raftpb.MessageType_value)),
+		"metrics":  map[string]string{"first_leader": "s"},
+		"checks": map[string]string{
+			"election-safety":      "at most one leader is elected in a term",
+			"state-machine-safety": "all servers commit the same entry at an index",
+		},
+	})
+}
+
+func (c *cluster) start(s *server, e event) {
+	if s.disk == nil {
+		first := raftpb.SnapshotMetadata{Index: 1, Term: 1}
+		for node := range c.servers {
+			first.ConfState.Voters = append(first.ConfState.Voters, uint64(node+1)) // Raft counts from 1
+		}
+		s.name, s.disk = e.Name, raft.NewMemoryStorage()
+		must(s.disk.ApplySnapshot(raftpb.Snapshot{Metadata: first}))
+		must(s.disk.SetHardState(raftpb.HardState{Term: 1, Commit: 1}))
+	}
+	var err error
+	s.raft, err = raft.NewRawNode(&raft.Config{
+		ID:              uint64(e.Node + 1),
+		Storage:         s.disk,
+		ElectionTick:    c.ElectionTicks,
+		HeartbeatTick:   2,
+		MaxSizePerMsg:   1 << 20,
+		MaxInflightMsgs: 16,
+	})
+	must(err)
+	c.emit(effect{"do": "wake", "after": c.random.Int63n(int64(tick))})
+	c.advance(s, e.Now)
+}
+
+func (c *cluster) tick(s *server, now time.Duration) {
+	s.raft.Tick()
+	if s.raft.BasicStatus().RaftState == raft.StateLeader && c.random.Intn(5) == 0 {
+		must(s.raft.Propose(fmt.Appendf(nil, "%s at %s", s.name, now)))
+	}
+	c.emit(effect{"do": "wake", "after": tick})
+	c.advance(s, now)
+}
+
+// advance does what the library asks of its user: store, then send, then apply.
+func (c *cluster) advance(s *server, now time.Duration) {
+	for s.raft.HasReady() {
+		ready := s.raft.Ready()
+		if state := ready.HardState; !raft.IsEmptyHardState(state) {
+			if !c.StoreVote {
+				state.Vote = raft.None // the planted bug
+			}
+			must(s.disk.SetHardState(state))
+		}
+		must(s.disk.Append(ready.Entries))
+		for _, m := range ready.Messages {
+			c.emit(effect{"do": "send", "to": m.To - 1, "type": m.Type.String(), "body": m, "bytes": m.Size()})
+		}
+		for _, entry := range ready.CommittedEntries {
+			content := fmt.Sprintf("%q of term %d", entry.Data, entry.Term)
+			c.agree("state-machine-safety", c.committed, entry.Index, content, "were both committed at index")
+		}
+		if ready.SoftState != nil && ready.RaftState == raft.StateLeader {
+			if len(c.leaders) == 0 {
+				c.emit(effect{"do": "sample", "name": "first_leader", "value": now.Seconds()})
+			}
+			c.agree("election-safety", c.leaders, s.raft.BasicStatus().Term, s.name, "both won term")
+		}
+		s.raft.Advance(ready)
+	}
+	status := s.raft.BasicStatus()
+	detail := fmt.Sprint("term ", status.Term)
+	if status.Vote != raft.None {
+		detail += ", voted for " + c.servers[status.Vote-1].name
+	}
+	c.emit(effect{"do": "state", "name": status.RaftState.String()[len("State"):], "detail": detail})
+}
+
+// agree checks that a key never has two values.
+func (c *cluster) agree(id string, seen map[uint64]string, key uint64, value, conflict string) {
+	if _, known := seen[key]; !known {
+		seen[key] = value
+	}
+	detail := fmt.Sprintf("%s and %s %s %d", seen[key], value, conflict, key)
+	c.emit(effect{"do": "check", "id": id, "ok": seen[key] == value, "detail": detail})
+}

@@ -1,0 +1,11 @@
+"""Write the nodes of a simulation in Python, run scenarios and sweeps, and read their tables.
+
+A model subclasses `Node` and ends with `serve`. A script or notebook calls `run` or `sweep`.
+"""
+
+from omerta.sim._node import Node, Timer
+from omerta.sim._result import Result
+from omerta.sim._run import SimulationError, run, sweep
+from omerta.sim._serve import serve
+
+__all__ = ["Node", "Result", "SimulationError", "Timer", "run", "serve", "sweep"]

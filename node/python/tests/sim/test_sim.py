@@ -1,0 +1,96 @@
+"""Needs requirements.txt of this folder, and the omerta command."""
+
+import sys
+from pathlib import Path
+
+import networkx as nx
+import pandas as pd
+import pytest
+
+from omerta import sim
+
+MODEL = """
+import helper
+from omerta import sim
+
+print("imported")
+
+class Node(sim.Node):
+    messages = ("hi",)
+    metrics = {"degree": "", "delay": "ms"}
+
+    def start(self):
+        print("hello from", self.id)
+        self.sample("degree", len(self.neighbours) * self.settings["scale"])
+        for peer in self.neighbours:
+            self.send(peer, "hi", bytes=0)
+
+    def receive(self, sender, type, body):
+        self.sample("delay", self.now * 1000)
+
+sim.serve(Node)
+"""
+
+
+@pytest.fixture
+def scenario(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.delenv("PYTHONUNBUFFERED", raising=False)
+    Path("model.py").write_text(MODEL)
+    Path("helper.py").touch()
+    workload = {"type": "program", "command": ["python3", Path("model.py")], "settings": {"scale": 1}}
+    return {"replications": 1, "duration": "1 s", "workload": workload}
+
+
+def test_a_graph_and_a_data_frame_define_the_network(scenario, capsys, monkeypatch):
+    graph = nx.Graph([(3, 0), (3, 2)])
+    graph.add_node(1, pos=(0, 1))
+    delays = pd.DataFrame([[20, 20], [20, 20]], index=["oslo", "lima"], columns=["oslo", "lima"])
+    preset = {"delays": delays, "measured": "one-way"}
+    scenario["network"] = {"preset": preset, "nodes": 4, "overlay": {"type": "file", "path": graph}}
+
+    with pytest.warns(UserWarning, match="scael|helper.py|disconnected"):
+        result = sim.run(scenario, set={"workload.settings.scael": 2})
+
+    assert result.outcome == "held"
+    assert list(result.table("samples-degree")["value"]) == [1, 0, 1, 2]
+    assert result.estimates.set_index("name")["value"]["program.delay"] == 20
+    assert "scael has no effect" in str(result.warnings)
+    assert "add helper.py" in str(result.warnings)
+    assert capsys.readouterr().err.count("hello from 3") == 1
+    assert not list(result.folder.glob("charts/*.png"))
+    assert not list(Path().glob(".omerta-*"))
+    monkeypatch.setitem(sys.modules, "pandas", None)
+    assert [row["value"] for row in result.table("samples-degree")] == [1, 0, 1, 2]
+
+
+def test_a_sweep_on_a_topology_has_a_column_for_its_axis(scenario):
+    line = nx.Graph([("a & b", "c", {"latency": "10 ms"}), ("c", "é", {"latency": "30 ms"})])
+    scenario["network"] = {"preset": {"topology": line}, "nodes": "measured"}
+    scenario["workload"]["files"] = ["helper.py"]
+    axis = {"key": "workload.settings.scale", "values": range(1, 3)}
+    scenario["sweep"] = {"axes": [axis], "metrics": ["program.degree", "program.delay.max"]}
+
+    table = sim.sweep(scenario).metrics.pivot(index="workload.settings.scale", columns="quantity", values="value")
+
+    assert table["program.degree"].to_dict() == {1: 2, 2: 4}
+    assert table["program.delay.max"][1] == 40
+
+
+def test_errors_name_their_cause(scenario, monkeypatch):
+    with pytest.raises(sim.SimulationError, match="network"):
+        sim.run(scenario)
+    with pytest.raises(TypeError, match="seeds"):
+        sim.run(scenario, seeds=3)
+    monkeypatch.setenv("OMERTA_COMMAND", "./missing")
+    with pytest.raises(sim.SimulationError, match="OMERTA_COMMAND"):
+        sim.run(scenario)
+
+
+def test_a_generator_is_refused_since_it_would_never_run():
+    class Process(sim.Node):
+        def start(self):
+            yield
+
+    with pytest.raises(TypeError, match="cannot be async or yield"):
+        sim.serve(Process)

@@ -1,0 +1,48 @@
+package io.omerta.cli.scenario;
+
+import static io.omerta.cli.scenario.Workspace.assertShown;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.omerta.node.machine.Guests;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Lints and builds the Go example, and follows its page. */
+class EtcdRaftIT {
+    private static final String PAGE = "etcd-raft.md";
+    private static final Path SOURCE = Path.of("examples/etcd-raft");
+
+    @Test
+    void theExampleDoesWhatItsPageShows(@TempDir Path folder) throws Exception {
+        Guests.require(Guests.succeeds("go", "version"), "this needs Go 1.23 or later (package golang-go)");
+        assertEquals("", tool("gofmt", "-l", "."));
+        tool("go", "build", "-buildvcs=false", "-o", folder.toString());
+        tool("go", "vet");
+        Files.copy(SOURCE.resolve("etcd-raft.yaml"), folder.resolve("etcd-raft.yaml"));
+        Workspace user = new Workspace(folder);
+
+        assertShown(PAGE, "run", user.omerta(0, "run ~/etcd-raft.yaml"));
+        assertShown(PAGE, "replay", user.omerta(0, "replay ~/out/latest"));
+        assertShown(
+                PAGE,
+                "hunt",
+                user.omerta(
+                        1,
+                        "hunt ~/etcd-raft.yaml --runs 2000 --to ~/found.yaml",
+                        "workload.settings.store_vote=false"));
+        user.omerta(0, "run ~/found.yaml", "workload.settings.store_vote=true", "duration=4 s");
+    }
+
+    private static String tool(String... command) throws Exception {
+        Process process = new ProcessBuilder(command)
+                .directory(SOURCE.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        return output;
+    }
+}

@@ -1,0 +1,63 @@
+package io.omerta.cli.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.cli.Omerta;
+import io.omerta.cli.Transcript;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A user's folder. Commands run in this JVM, and {@code ~} stands for the folder in their arguments and output. */
+record Workspace(Path folder) {
+    Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).resolveSibling(""));
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    String read(String name) throws IOException {
+        return Files.readString(folder.resolve(name));
+    }
+
+    /** Runs a command, given as words with blanks between them, and returns both outputs. */
+    String omerta(int status, String words, String... changes) {
+        List<String> arguments = new ArrayList<>(List.of(words.split(" ")));
+        if (List.of("run", "sweep").contains(arguments.get(0))) {
+            arguments.addAll(List.of("--out", "~/out", "--no-pictures"));
+        }
+        Stream.of(changes).forEach(change -> arguments.add("--set=" + change));
+        arguments.replaceAll(word -> word.replace("~", folder.toString()));
+        Transcript transcript = Transcript.ofFiles();
+        int exit = Omerta.run(transcript.terminal(), arguments.toArray(String[]::new));
+        String output = (transcript.out() + transcript.err()).replace(folder.toString(), "~");
+        assertEquals(status, exit, output);
+        return output;
+    }
+
+    /** Compares output with the lines that a page shows below a command, where "..." stands for any text. */
+    static void assertShown(String page, String command, String output) throws IOException {
+        List<String> shown = Files.readAllLines(Path.of("../scenarios/docs", page)).stream()
+                .dropWhile(line -> !line.startsWith("$ omerta " + command))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("$") && !line.startsWith("```"))
+                .toList();
+        assertFalse(shown.isEmpty(), command);
+        for (String line : shown) {
+            assertTrue(
+                    output.lines()
+                            .anyMatch(printed ->
+                                    printed.matches(Pattern.quote(line).replace("...", "\\E.*\\Q"))),
+                    line + "\nis not in:\n" + output);
+        }
+    }
+
+    static void assertSays(String output, String... parts) {
+        Stream.of(parts).forEach(part -> assertTrue(output.contains(part), part + "\nis not in:\n" + output));
+    }
+}
