@@ -65,11 +65,12 @@ final class ReplicationTables {
     private static void write(CsvRows table, List<String> origin, Records records) {
         for (double[] row : records.rows()) {
             List<String> cells = new ArrayList<>(origin);
-            for (double value : row) {
-                cells.add(
-                        value == Math.rint(value) && Math.abs(value) < 1e15
+            for (int column = 0; column < row.length; column++) {
+                double value = row[column];
+                cells.add(records.text(column, value)
+                        .orElseGet(() -> value == Math.rint(value) && Math.abs(value) < 1e15
                                 ? Long.toString((long) value)
-                                : CsvWriter.number(value));
+                                : CsvWriter.number(value)));
             }
             table.row(cells);
         }

@@ -48,7 +48,7 @@ public final class MeteredSchema {
             QuantitySchema.durationAtLeast(1_000_000_000),
             "2 h",
             "Time from the start of a lock to the end of service; at most a day.");
-    private static final Key<Long> GRACE = Key.withDefault(
+    static final Key<Long> GRACE = Key.withDefault(
             "grace",
             new QuantitySchema(Dimension.DURATION, 0, MoneyTerms.GRACE_DAYS_MAX * VirtualTime.DAY, false),
             MoneyTerms.GRACE_DAYS + " d",
@@ -105,7 +105,7 @@ public final class MeteredSchema {
             QuantitySchema.durationAtLeast(0),
             "0 s",
             "When the network switches to protocol v2. Sessions that began earlier finish under v1.");
-    private static final Key<List<MoneyRule>> WITHOUT = Key.withDefault(
+    static final Key<List<MoneyRule>> WITHOUT = Key.withDefault(
             "without",
             new ListSchema<>("rules", ChoiceSchema.of(MoneyRule.class), 0, MoneyRule.values().length),
             "[]",
@@ -219,7 +219,7 @@ public final class MeteredSchema {
                 fields.get(GOSSIP));
     }
 
-    private static void checkGrace(Fields fields) {
+    static void checkGrace(Fields fields) {
         long nanos = orZero(fields.find(GRACE));
         if (nanos % VirtualTime.DAY != 0) {
             long days = nanos / VirtualTime.DAY;

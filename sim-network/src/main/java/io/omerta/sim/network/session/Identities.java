@@ -21,7 +21,7 @@ import io.omerta.sim.network.workload.SessionsSpec.Signing;
 import java.util.function.LongFunction;
 
 /** The identities of one replication, which follow from its seed. */
-final class Identities {
+public final class Identities {
     private static final HashDomain KEY = HashDomain.of("omerta.simulation.key");
     private static final HashDomain SECRET = HashDomain.of("omerta.simulation.secret");
 
@@ -34,7 +34,7 @@ final class Identities {
     private final LongFunction<Signer> signers;
 
     /** @param defers whether simulated signatures are made only when somebody looks at them */
-    Identities(Signing signing, long seed, int nodes, boolean defers) {
+    public Identities(Signing signing, long seed, int nodes, boolean defers) {
         this.seed = seed;
         if (signing != Signing.ED25519) {
             SimulatedIdentities simulated = new SimulatedIdentities(seed);
@@ -52,7 +52,7 @@ final class Identities {
     }
 
     /** @param number of the node; the machines of providers follow the nodes */
-    NodeIdentity of(long number) {
+    public NodeIdentity of(long number) {
         ByteString secret = ByteString.of(derived(SECRET, number).toByteArray());
         return new NodeIdentity(signers.apply(number), hasher, verifier, secret);
     }
@@ -66,11 +66,11 @@ final class Identities {
         return hasher.hash(domain, ValueList.of(new Value.Int(seed), new Value.Int(number)));
     }
 
-    Hasher hasher() {
+    public Hasher hasher() {
         return hasher;
     }
 
-    Verifier verifier() {
+    public Verifier verifier() {
         return verifier;
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** The machine that a node provides: nobody misuses it. */
-final class ProviderMachines implements ComputePort {
+public final class ProviderMachines implements ComputePort {
     private final NodeIdentity machine;
     private final BiPredicate<Hash, PeerId> reaches;
     private final Predicate<Hash> runs;
@@ -21,7 +21,7 @@ final class ProviderMachines implements ComputePort {
      * @param reaches whether the node, as a consumer, has a way to the machine that a provider has for a session
      * @param runs whether the machine of a session is there
      */
-    ProviderMachines(NodeIdentity machine, BiPredicate<Hash, PeerId> reaches, Predicate<Hash> runs) {
+    public ProviderMachines(NodeIdentity machine, BiPredicate<Hash, PeerId> reaches, Predicate<Hash> runs) {
         this.machine = machine;
         this.reaches = reaches;
         this.runs = runs;

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The balances that follow from the published statements by plain double entry, without the waiting rules of a node's ledger. */
-final class TrueLedger {
+public final class TrueLedger {
     /** Two hours for a statement to become firm, and one for gossip and clocks. */
     static final long SETTLED_NANOS = TimeUnit.HOURS.toNanos(3);
 
@@ -41,14 +41,15 @@ final class TrueLedger {
 
     private final Map<Integer, Long> shortestGraceDays = new LinkedHashMap<>();
 
-    TrueLedger(AuditedNodes nodes, StatementReader reader) {
+    public TrueLedger(AuditedNodes nodes, StatementReader reader) {
         this.nodes = nodes;
         this.terms = nodes.setup(0).terms();
         this.reader = reader;
         this.foldedMicros = new long[nodes.count()];
     }
 
-    void received(int node, Struct statement, long nowNanos) {
+    /** A statement has entered the ledger of a node. */
+    public void received(int node, Struct statement, long nowNanos) {
         if (StatementReader.isLock(statement)) {
             MoneyLock lock = reader.lock((Struct) statement.get(0));
             ExpiredLocks old = expired.get(lock.account());
@@ -104,7 +105,7 @@ final class TrueLedger {
     }
 
     /** The highest claim on a lock that was published by a time and has reached one of some nodes. */
-    long claimedMicros(Hash lock, long byNanos, BitSet among) {
+    public long claimedMicros(Hash lock, long byNanos, BitSet among) {
         Entry entry = entries.get(lock);
         return entry == null
                 ? 0
@@ -122,8 +123,13 @@ final class TrueLedger {
     }
 
     /** The free money of each node, by the statements that any of some nodes has. A node that has left may hold more. */
-    long[] freeMicros(BitSet among, long nowNanos) {
-        long now = nodes.clockSeconds(nowNanos);
+    public long[] freeMicros(BitSet among, long nowNanos) {
+        return freeMicros(among, nowNanos, nowNanos);
+    }
+
+    /** The same if deposits and the remainders of unclosed locks are freed only up to an earlier time. */
+    public long[] freeMicros(BitSet among, long nowNanos, long freedNanos) {
+        long now = nodes.clockSeconds(freedNanos);
         long[] free = new long[nodes.count()];
         Arrays.setAll(free, node -> terms.grantsMicros().getOrDefault(nodes.peer(node), 0L));
         if (!among.isEmpty()) {

@@ -1,0 +1,155 @@
+package io.omerta.sim.network.club;
+
+import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.node.MoneyChoices;
+import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.money.statement.StatementStorage;
+import io.omerta.protocol.peer.AddressBook;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.session.Engine;
+import io.omerta.protocol.session.Programs;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.Network;
+import io.omerta.sim.network.session.Identities;
+import io.omerta.sim.network.session.SessionWorkload;
+import io.omerta.sim.network.session.ledger.AuditedNodes;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.random.RandomStreams;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The members of one club, with their common terms and the connections between them. */
+final class Club implements AuditedNodes {
+    static final long GRANT_MICROS = 100_000_000;
+    static final long RATE_MICROS = 6_000_000;
+
+    private static final int CACHED_MAX = 1_024;
+
+    final ClubSpec spec;
+    final ClubPlan plan;
+    final Network network;
+    final Identities identities;
+    final MoneyTerms terms;
+    final Programs programs;
+    final StatementReader reader;
+    final StatementStorage storage = StatementStorage.shared();
+
+    private final List<Member> members = new ArrayList<>();
+    private final Map<PeerId, Integer> numbers = new LinkedHashMap<>();
+
+    Club(ClubSpec spec, Network network, RandomStreams streams) {
+        this.spec = spec;
+        this.network = network;
+        this.plan = new ClubPlan(spec, network.nodes(), streams);
+        this.identities = new Identities(SessionsSpec.Signing.SIMULATION, streams.seed(), plan.size(), false);
+        this.programs = Programs.of(
+                        spec.protocol().known(), identities.hasher(), identities.verifier(), CACHED_MAX, CACHED_MAX)
+                .runBy(Engine.FAST);
+        this.reader = new StatementReader(identities.hasher(), identities.verifier());
+        Map<PeerId, Long> grants = new TreeMap<>();
+        for (int node = 0; node < plan.size(); node++) {
+            members.add(new Member(
+                    node,
+                    identities.of(node),
+                    identities.of((long) plan.size() + node),
+                    streams.stream("club.patience", node).nextBoolean()));
+            numbers.put(peer(node), node);
+            if (node < plan.founders()) {
+                grants.put(peer(node), GRANT_MICROS);
+            }
+        }
+        Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);
+        spec.without().forEach(rules::remove);
+        this.terms = MoneyTerms.of(grants).with(rules).withGrace((long) spec.graceDays() * MoneyTerms.DAY, 0);
+    }
+
+    Member member(int node) {
+        return members.get(node);
+    }
+
+    long nowNanos() {
+        return network.kernel().now();
+    }
+
+    int minute() {
+        return (int) (nowNanos() / VirtualTime.MINUTE);
+    }
+
+    /** The minute of the run at which a correct clock shows a time. */
+    int minuteAt(long clockSeconds) {
+        return (int) ((clockSeconds - clockSeconds(0)) / 60);
+    }
+
+    AddressBook addresses() {
+        return new AddressBook() {
+            @Override
+            public OptionalInt address(PeerId peer) {
+                int node = node(peer);
+                return node < 0 ? OptionalInt.empty() : OptionalInt.of(node);
+            }
+
+            @Override
+            public Optional<PeerId> peer(int address) {
+                return Optional.of(Club.this.peer(address));
+            }
+        };
+    }
+
+    @Override
+    public int count() {
+        return members.size();
+    }
+
+    @Override
+    public String name(int node) {
+        return network.population().id(node);
+    }
+
+    @Override
+    public PeerId peer(int node) {
+        return member(node).identity.peerId();
+    }
+
+    @Override
+    public int node(PeerId peer) {
+        return numbers.getOrDefault(peer, -1);
+    }
+
+    @Override
+    public boolean isHonest(int node) {
+        return true;
+    }
+
+    @Override
+    public MoneySetup setup(int node) {
+        int inviter = member(node).inviter;
+        return MoneySetup.ofNode(
+                        terms,
+                        MoneySetup.introductions(
+                                peer(node), terms.grantsMicros(), inviter < 0 ? List.of() : List.of(peer(inviter))),
+                        RATE_MICROS,
+                        MoneyChoices.DEFAULT)
+                .withStorage(storage);
+    }
+
+    @Override
+    public Optional<MoneyNode> money(int node) {
+        return Optional.ofNullable(member(node).peer).flatMap(Peer::money);
+    }
+
+    @Override
+    public long clockSeconds(long timeNanos) {
+        return SessionWorkload.clockMillis(timeNanos) / 1_000;
+    }
+}

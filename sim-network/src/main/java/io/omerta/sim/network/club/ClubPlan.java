@@ -1,0 +1,290 @@
+package io.omerta.sim.network.club;
+
+import static io.omerta.sim.network.club.Habit.DAY;
+import static io.omerta.sim.network.club.Habit.HOUR;
+
+import io.omerta.sim.random.RandomStream;
+import io.omerta.sim.random.RandomStreams;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * What the members of one club do, in minutes from the start of the run. It is drawn before the run and knows nothing of the protocol,
+ * so a seed gives the same club under any rules. The only assumption is that daily overlaps link the members that have not left.
+ *
+ * <p>Days of trade and mishaps are followed by three working days of ordinary hours, the audit, and some days to spend all money.
+ */
+final class ClubPlan {
+    private static final int ORDINARY_DAYS = 3;
+    private static final int SPENDING_DAYS = 6;
+    private static final int FOUNDERS_MAX = 3;
+    private static final int JITTER = 20;
+    private static final double SKIPPED_DAYS = 0.1;
+
+    enum Kind {
+        JOINS,
+        BACKS_UP,
+        HOLIDAY,
+        LEAVES,
+        POWER_CUT,
+        RESTORES_BACKUP,
+        RESTORES_KEYS
+    }
+
+    /**
+     * A restore starts with the loss of the disk.
+     *
+     * @param until when the member is back, or its meeting ends
+     * @param other whose invite it uses, or the time of the restored backup; otherwise -1
+     */
+    record Event(int minute, int until, int member, Kind kind, int other) {}
+
+    /** A rental that a member wants, if it has the money. */
+    record Wish(int minute, int consumer, int provider, int length) {}
+
+    private final ClubSpec spec;
+    private final RandomStream random;
+    private final int founders;
+    private final int firstWeekday;
+    private final List<Habit> habits = new ArrayList<>();
+    private final List<BitSet> online = new ArrayList<>();
+    private final BitSet staying = new BitSet();
+    private final List<Event> events = new ArrayList<>();
+    private final List<Wish> wishes = new ArrayList<>();
+    private final int[] joined;
+    private final int calmMinute;
+    private final int auditMinute;
+
+    ClubPlan(ClubSpec spec, int nodes, RandomStreams streams) {
+        this.spec = spec;
+        this.random = streams.stream("club.plan");
+        this.joined = new int[between(spec.membersMin(), nodes + 1)];
+        this.founders = between(1, Math.min(FOUNDERS_MAX, size()) + 1);
+        this.firstWeekday = random.nextInt(Habit.WEEK_DAYS);
+        staying.set(0, size());
+        members().forEach(member -> habits.add(linkedHabit()));
+        int[] holidays = members().map(member -> holidayLength()).toArray();
+        this.calmMinute =
+                Math.max(spec.days() * DAY, Arrays.stream(holidays).max().orElse(0) + 4 * DAY);
+        this.auditMinute = afterOrdinaryDays();
+        habits.forEach(habit -> online.add(calendar(habit)));
+        members().forEach(this::join);
+        members().forEach(member -> takeHoliday(member, holidays[member]));
+        members().forEach(this::mayLeave);
+        members().forEach(this::mayLoseDisk);
+        mayCutPower();
+        members().forEach(this::wish);
+        events.sort(Comparator.comparingInt(Event::minute));
+        wishes.sort(Comparator.comparingInt(Wish::minute));
+    }
+
+    private Habit linkedHabit() {
+        while (true) {
+            Habit habit = Habit.drawn(random);
+            if (habits.isEmpty() || habits.stream().anyMatch(other -> other.overlap(habit) >= spec.overlapMinutes())) {
+                return habit;
+            }
+        }
+    }
+
+    private int holidayLength() {
+        if (random.nextBernoulli(spec.mishaps().longHoliday())) {
+            return between(14 * DAY, 22 * DAY);
+        }
+        return random.nextBernoulli(spec.mishaps().holiday()) ? between(2 * DAY, 7 * DAY) : 0;
+    }
+
+    private int afterOrdinaryDays() {
+        int minute = calmMinute;
+        for (int left = ORDINARY_DAYS * DAY; left > 0; minute += HOUR) {
+            left -= isWorkingDay(minute) ? HOUR : 0;
+        }
+        return minute;
+    }
+
+    private boolean isWorkingDay(int minute) {
+        return habits.stream().allMatch(habit -> habit.isUsedOn(firstWeekday + habit.localDay(minute)));
+    }
+
+    private BitSet calendar(Habit habit) {
+        BitSet on = new BitSet();
+        if (habit.computer() == Habit.Computer.SERVER) {
+            on.set(0, endMinute());
+            return on;
+        }
+        for (int day = 0; habit.start(day) < endMinute(); day++) {
+            int from = habit.start(day) + between(-JITTER, JITTER);
+            int until = habit.start(day) + habit.length() + between(-JITTER, JITTER);
+            boolean isSkipped = until < calmMinute && random.nextBernoulli(SKIPPED_DAYS);
+            if (habit.isUsedOn(firstWeekday + day) && !isSkipped) {
+                on.set(Math.max(0, from), until);
+            }
+        }
+        return on;
+    }
+
+    /** Founders meet at the start. A newcomer meets its inviter, whatever their hours. */
+    private void join(int member) {
+        int inviter = member < founders ? 0 : random.nextInt(member);
+        int minute = member < founders ? 0 : joined[member - 1] + random.nextInt(3 * DAY / size());
+        int until = minute + between(10, 40);
+        joined[member] = minute;
+        online.get(member).clear(0, minute);
+        online.get(member).set(minute, until);
+        online.get(inviter).set(minute, until);
+        events.add(new Event(minute, until, member, Kind.JOINS, member < founders ? -1 : inviter));
+    }
+
+    /** Mishaps start when the last meeting is over. */
+    private int completeMinute() {
+        return joined[size() - 1] + HOUR;
+    }
+
+    private void takeHoliday(int member, int length) {
+        if (length > 0) {
+            int from = between(completeMinute(), calmMinute - length);
+            absent(new Event(from, from + length, member, Kind.HOLIDAY, -1));
+        }
+    }
+
+    private void mayLeave(int member) {
+        if (random.nextBernoulli(spec.mishaps().departure())) {
+            staying.clear(member);
+            if (staying.cardinality() >= 2 && areLinked(staying)) {
+                absent(new Event(
+                        between(completeMinute() + DAY / 2, calmMinute), endMinute() + DAY, member, Kind.LEAVES, -1));
+            } else {
+                staying.set(member);
+            }
+        }
+    }
+
+    private void mayLoseDisk(int member) {
+        int minute = online.get(member).nextSetBit(between(completeMinute(), calmMinute));
+        if (!random.nextBernoulli(spec.mishaps().lostDisk()) || minute < 0 || minute >= calmMinute) {
+            return;
+        }
+        minute = between(minute, Math.min(calmMinute, online.get(member).nextClearBit(minute)));
+        int until = Math.min(calmMinute, minute + between(HOUR, 36 * HOUR));
+        if (random.nextBernoulli(0.6)) {
+            int backup = between(joined[member] + 5, minute);
+            events.add(new Event(backup, backup, member, Kind.BACKS_UP, -1));
+            absent(new Event(minute, until, member, Kind.RESTORES_BACKUP, backup));
+        } else {
+            int[] others = staying.stream().filter(other -> other != member).toArray();
+            absent(new Event(minute, until, member, Kind.RESTORES_KEYS, others[random.nextInt(others.length)]));
+        }
+    }
+
+    /** Half of the power cuts in a club that loses a disk are the cause of that loss. */
+    private void mayCutPower() {
+        if (random.nextBernoulli(spec.mishaps().powerCut())) {
+            int minute = events.stream()
+                    .filter(event -> event.kind == Kind.RESTORES_BACKUP || event.kind == Kind.RESTORES_KEYS)
+                    .map(Event::minute)
+                    .findFirst()
+                    .filter(loss -> random.nextBoolean())
+                    .orElseGet(() -> between(completeMinute(), calmMinute));
+            members().forEach(member -> absent(new Event(minute, minute + between(1, 20), member, Kind.POWER_CUT, -1)));
+        }
+    }
+
+    private void absent(Event event) {
+        events.add(event);
+        online.get(event.member).clear(event.minute, event.until);
+    }
+
+    /** People rent from whoever is online, and do not know when that one will go. */
+    private void wish(int consumer) {
+        double gap = habits.get(consumer).length() / spec.rentalsPerDay();
+        for (double at = gap * random.nextExponential(); at < calmMinute - HOUR; at += gap * random.nextExponential()) {
+            int minute = (int) at;
+            int[] providers = members()
+                    .filter(other -> other != consumer && areOnline(consumer, other, minute - 5, minute + 5))
+                    .toArray();
+            if (providers.length > 0) {
+                int length = random.nextBernoulli(0.05) ? between(2 * HOUR, 6 * HOUR) : between(5, 40);
+                wishes.add(new Wish(
+                        minute,
+                        consumer,
+                        providers[random.nextInt(providers.length)],
+                        Math.min(length, calmMinute - minute)));
+            }
+        }
+    }
+
+    private int between(int least, int bound) {
+        return least + random.nextInt(bound - least);
+    }
+
+    /** Whether daily overlaps connect these members. */
+    boolean areLinked(BitSet members) {
+        BitSet reached = new BitSet();
+        members.stream().limit(1).forEach(reached::set);
+        for (int round = 1; round < members.cardinality(); round++) {
+            members.stream()
+                    .filter(member -> reached.stream()
+                            .anyMatch(other -> habit(member).overlap(habit(other)) >= spec.overlapMinutes()))
+                    .forEach(reached::set);
+        }
+        return reached.equals(members);
+    }
+
+    boolean isOnline(int member, int minute) {
+        return online.get(member).get(minute);
+    }
+
+    /** Whether both are online for all of a period. */
+    boolean areOnline(int one, int other, int from, int until) {
+        return from >= 0
+                && online.get(one).nextClearBit(from) >= until
+                && online.get(other).nextClearBit(from) >= until;
+    }
+
+    int size() {
+        return joined.length;
+    }
+
+    IntStream members() {
+        return IntStream.range(0, size());
+    }
+
+    /** The founders are the members below this number. */
+    int founders() {
+        return founders;
+    }
+
+    Habit habit(int member) {
+        return habits.get(member);
+    }
+
+    int joinMinute(int member) {
+        return joined[member];
+    }
+
+    /** The members that never leave. */
+    BitSet staying() {
+        return (BitSet) staying.clone();
+    }
+
+    List<Event> events() {
+        return Collections.unmodifiableList(events);
+    }
+
+    List<Wish> wishes() {
+        return Collections.unmodifiableList(wishes);
+    }
+
+    int auditMinute() {
+        return auditMinute;
+    }
+
+    int endMinute() {
+        return auditMinute + SPENDING_DAYS * DAY;
+    }
+}

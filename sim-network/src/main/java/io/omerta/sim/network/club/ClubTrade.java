@@ -1,0 +1,202 @@
+package io.omerta.sim.network.club;
+
+import io.omerta.protocol.host.Input;
+import io.omerta.protocol.machine.MachineView;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.session.SessionId;
+import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.ComputePort;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Text;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
+import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.session.ProviderMachines;
+import io.omerta.sim.network.session.SessionWorkload;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The owners of a club's nodes: they rent, run VMs and pay. */
+final class ClubTrade {
+    private static final String METERING = "01@2";
+    private static final long MINUTE_MICROS = Club.RATE_MICROS / Habit.HOUR;
+
+    /** Locked beyond the planned use, and the shortest rental. */
+    private static final int SPARE_MINUTES = 3;
+
+    /** A provider may wait two hours before it serves. */
+    private static final int WAIT_MINUTES = 150;
+
+    /** Gives a node a command after a delay. */
+    interface Commands {
+        void give(int node, Input.Command command, long delayNanos);
+    }
+
+    private final Club club;
+    private final Commands commands;
+    private final Map<Hash, Deal> deals = new LinkedHashMap<>();
+
+    ClubTrade(Club club, Commands commands) {
+        this.club = club;
+        this.commands = commands;
+    }
+
+    List<Deal> rentals() {
+        return deals.values().stream().filter(deal -> deal.length > 0).toList();
+    }
+
+    /** Rents for as much of the wish as the consumer can pay with money that it has had for a day. */
+    void rent(ClubPlan.Wish wish) {
+        int length = (int) Math.min(wish.length(), fundedMicros(wish.consumer()) / MINUTE_MICROS - SPARE_MINUTES);
+        if (length >= SPARE_MINUTES && club.member(wish.consumer()).neighbours.get(wish.provider())) {
+            long untilMillis =
+                    SessionWorkload.clockMillis(club.nowNanos() + (length + WAIT_MINUTES) * VirtualTime.MINUTE);
+            begin(
+                    wish.consumer(),
+                    wish.provider(),
+                    (length + SPARE_MINUTES) * MINUTE_MICROS,
+                    length,
+                    List.of(new Value.Int(Club.RATE_MICROS), new Value.Timestamp(untilMillis), ValueList.of()));
+        }
+    }
+
+    Deal pay(int payer, int payee, long micros) {
+        return begin(payer, payee, micros, 0, List.of());
+    }
+
+    /** The most that a lock costs besides its amount. */
+    long chargeMicros() {
+        return club.terms.stampMicros() + MoneyLock.CABAL * club.terms.feeMicros();
+    }
+
+    /** By the owner's own count: a node's ledger must not decide which rentals are tried. */
+    private long fundedMicros(int member) {
+        long micros = club.terms.grantsMicros().getOrDefault(club.peer(member), 0L) - chargeMicros();
+        for (Deal deal : deals.values()) {
+            boolean isOld = deal.closedMinute <= club.minute() - Habit.DAY;
+            if (deal.provider == member && isOld) {
+                micros += deal.earnedMicros;
+            } else if (deal.consumer == member && (deal.lock != null || deal.obstacle.isEmpty())) {
+                micros -= (isOld ? deal.earnedMicros : deal.amountMicros) + chargeMicros();
+            }
+        }
+        return micros;
+    }
+
+    private Deal begin(int consumer, int provider, long micros, int length, List<Value> terms) {
+        ByteString salt = ByteString.of(
+                ByteBuffer.allocate(Long.BYTES).putLong(deals.size()).array());
+        Deal deal = new Deal(
+                SessionId.of(club.peer(consumer), salt, club.identities.hasher()),
+                club.minute(),
+                consumer,
+                provider,
+                micros,
+                length);
+        deals.put(deal.session, deal);
+        for (int party : List.of(consumer, provider)) {
+            if (!club.member(party).obstacle.isEmpty()) {
+                deal.hinder((party == consumer ? "the consumer" : "the provider") + " waits: "
+                        + club.member(party).obstacle);
+                return deal;
+            }
+        }
+        List<Value> arguments = new ArrayList<>(List.of(salt, club.peer(provider), new Value.Int(micros)));
+        arguments.addAll(terms);
+        trigger(consumer, new SessionKey("00@2", deal.session, "Consumer"), length > 0 ? "lock" : "pay", 0, arguments);
+        return deal;
+    }
+
+    /** A state machine of a node took an input. */
+    void stepped(SessionKey key, MachineView machine, boolean hasArrived) {
+        Deal deal = deals.get(key.session());
+        if (deal == null) {
+            return;
+        }
+        if (key.transaction().equals(METERING)
+                && key.role().equals("Provider")
+                && machine.variable("total") instanceof Value.Int total) {
+            deal.earnedMicros = Math.max(deal.earnedMicros, total.value());
+        }
+        if (hasArrived) {
+            arrived(deal, key, machine);
+        }
+    }
+
+    private void arrived(Deal deal, SessionKey key, MachineView machine) {
+        switch (key.transaction() + " " + key.role() + " " + machine.state().name()) {
+            case "00@2 Consumer FAILED" -> deal.hinder(((Text) machine.variable("reason")).text());
+            case "00@2 Consumer PROPOSED",
+                    "00@2 Consumer LOCKED",
+                    "00@2 Consumer GIVEN",
+                    "00@2 Consumer UNWANTED" -> deal.lock = club.reader.lock((Struct) machine.variable("lock"));
+            case "00@2 Provider WAITING" -> deal.hinder("the provider waits two hours for the lock to become firm");
+            case "00@2 Provider DECLINED" -> deal.hinder("the provider declined the lock");
+            case "01@2 Provider STARTING" -> {
+                deal.isVmRunning = true;
+                trigger(
+                        deal.provider,
+                        key,
+                        "ready",
+                        0,
+                        List.of(
+                                club.member(deal.provider).vm.peerId(),
+                                ByteString.of(new byte[Hash.BYTES]),
+                                new Text("198.51.100.1:51820")));
+            }
+            case "01@2 Provider ENDED" -> deal.isVmRunning = false;
+            case "01@2 Consumer METERED" -> {
+                if (!deal.isServed) {
+                    deal.isServed = true;
+                    trigger(
+                            deal.consumer,
+                            key,
+                            "stop",
+                            deal.length * VirtualTime.MINUTE,
+                            List.of(new Value.EnumMember("DONE")));
+                }
+            }
+            case "02@2 Provider CLOSED" -> {
+                deal.closedMinute = Math.min(deal.closedMinute, club.minute());
+                if (machine.variable("closing") instanceof Struct closing
+                        && closing.get("total") instanceof Value.Int total) {
+                    deal.earnedMicros = total.value();
+                }
+            }
+            default -> {}
+        }
+    }
+
+    /** A VM does not survive its node, which ends the session when it is back. */
+    void restarted(int provider) {
+        for (Deal deal : deals.values()) {
+            if (deal.provider == provider && deal.isVmRunning) {
+                deal.isVmRunning = false;
+                trigger(
+                        provider,
+                        new SessionKey(METERING, deal.session, "Provider"),
+                        "stop",
+                        0,
+                        List.of(new Value.EnumMember("MACHINE_DIED")));
+            }
+        }
+    }
+
+    ComputePort vms(Member member) {
+        return new ProviderMachines(
+                member.vm, (session, provider) -> member.neighbours.get(club.node(provider)), session -> {
+                    Deal deal = deals.get(session);
+                    return deal != null && deal.isVmRunning;
+                });
+    }
+
+    private void trigger(int node, SessionKey key, String name, long delayNanos, List<Value> arguments) {
+        commands.give(node, new SessionCommand.Trigger(key, name, arguments).toInput(), delayNanos);
+    }
+}

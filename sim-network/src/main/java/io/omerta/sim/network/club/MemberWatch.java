@@ -1,0 +1,73 @@
+package io.omerta.sim.network.club;
+
+import io.omerta.protocol.gossip.ConflictProof;
+import io.omerta.protocol.gossip.GossipItem;
+import io.omerta.protocol.machine.MachineInput;
+import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.machine.Step;
+import io.omerta.protocol.money.node.MoneyObserver;
+import io.omerta.protocol.peer.PeerObserver;
+import io.omerta.protocol.peer.PeerRefusal;
+import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.session.SessionObserver;
+import io.omerta.protocol.session.SessionRefusal;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.sim.network.session.ledger.TrueLedger;
+
+/** Reports what a member's peer does to its owner and to the audit. */
+record MemberWatch(Club club, Member member, ClubTrade trade, TrueLedger truth) implements PeerObserver {
+    @Override
+    public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
+        stepsOf(session).stepped(Step.of(outcome.next(), input, outcome));
+    }
+
+    @Override
+    public SessionObserver.Steps stepsOf(SessionKey session) {
+        return new SessionObserver.Steps() {
+            private int state = -1;
+
+            @Override
+            public void stepped(Step step) {
+                // Steps that are replayed from the journal were seen when they happened.
+                if (member.obstacle.isEmpty()) {
+                    trade.stepped(session, step.after(), state != step.after().stateNumber());
+                }
+                state = step.after().stateNumber();
+            }
+        };
+    }
+
+    @Override
+    public void refused(SessionRefusal reason, String detail) {}
+
+    /** A live node exits on a sign of another self, and asks its neighbours at the next start. */
+    @Override
+    public void refused(PeerRefusal reason, String detail) {
+        if (reason == PeerRefusal.ANOTHER_SELF) {
+            member.isCopy = true;
+            member.wantsRestart = true;
+        }
+    }
+
+    @Override
+    public void learnt(GossipItem item) {}
+
+    @Override
+    public void proved(ConflictProof proof) {}
+
+    @Override
+    public MoneyObserver ofMoney() {
+        return new MoneyObserver() {
+            @Override
+            public void heard(Struct statement) {
+                truth.received(member.node, statement, club.nowNanos());
+            }
+
+            @Override
+            public void lied(PeerId liar) {
+                club.member(club.node(liar)).isConvicted = true;
+            }
+        };
+    }
+}
