@@ -30,9 +30,7 @@ workload:
     - {at: 10 h, consumer: node_0, provider: node_1, amount: 80 cr}
     - {at: 10 h, consumer: node_0, provider: node_2, amount: 80 cr}
   roles:
-    consumers: &honest [node_1, node_2, node_3, node_4, node_5, node_6, node_7, node_8, node_9, node_10, node_11, node_12, node_13,
-      node_14, node_15, node_16, node_17, node_18, node_19, node_20, node_21, node_22, node_23, node_24, node_25, node_26, node_27,
-      node_28, node_29]
+    consumers: &honest [node_1..node_29]
     providers: *honest
   metered:
     grace: 14 d  # try 0 d

@@ -7,6 +7,7 @@ import io.omerta.scenarios.run.execute.RunSeries.Totals;
 import io.omerta.scenarios.run.folder.TraceHash;
 import io.omerta.scenarios.run.model.CoverageTable;
 import io.omerta.scenarios.run.verdict.FigureChecks;
+import io.omerta.scenarios.run.verdict.IdleAttackers;
 import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Outcome;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Puts the results of the scenarios of a suite together. */
@@ -43,6 +45,17 @@ public final class SuiteReport {
         RunResult result() {
             return outcome.result();
         }
+
+        /** A declared attack has this verdict already. */
+        Optional<Verdict> idleAttacker() {
+            return outcome.attacks().isEmpty() ? IdleAttackers.in(result()) : Optional.empty();
+        }
+
+        Outcome judged() {
+            return result().outcome() == Outcome.HELD && idleAttacker().isPresent()
+                    ? Outcome.INCONCLUSIVE
+                    : result().outcome();
+        }
     }
 
     /**
@@ -62,6 +75,8 @@ public final class SuiteReport {
             member.result()
                     .verdicts()
                     .forEach(verdict -> verdicts.add(named(member.result().scenario(), verdict)));
+            member.idleAttacker()
+                    .ifPresent(verdict -> verdicts.add(named(member.result().scenario(), verdict)));
             notes.add(member.result().scenario() + ": full report in " + member.directory());
             notes.addAll(Warnings.named(member.result()));
         }
@@ -97,7 +112,7 @@ public final class SuiteReport {
     private static String answer(List<Member> members, List<List<String>> figures) {
         int outcome = FIGURE_COLUMNS.indexOf("outcome");
         List<Outcome> all = figures.isEmpty()
-                ? members.stream().map(member -> member.result().outcome()).toList()
+                ? members.stream().map(Member::judged).toList()
                 : figures.stream()
                         .map(row -> Outcome.valueOf(row.get(outcome).toUpperCase(Locale.ROOT)))
                         .toList();
@@ -142,7 +157,7 @@ public final class SuiteReport {
                     .count();
             rows.add(List.of(
                     result.scenario(),
-                    words(result.outcome()),
+                    words(member.judged()),
                     Integer.toString(result.manifest().replicationTraces().size()),
                     figures.isEmpty() ? "0" : held + " of " + figures.size(),
                     String.format(Locale.ROOT, "%.1f", result.manifest().wallSeconds())));

@@ -10,9 +10,21 @@ import java.io.Serializable;
  * @param unanimous whether it is shown only if every replication reports it
  */
 public record Notice(String subject, String sentence, boolean unanimous) implements Serializable {
+    private static final String NEVER_ACTED = " never acted: ";
+
     /** A setting or file that this replication did not use. It is shown if no replication used it. */
     public static Notice unused(String key, String reason) {
         return new Notice(key, key + " has no effect: " + reason, true);
+    }
+
+    /** An attack, behaviour or deviation that had no occasion to act. If so in every replication, a suite does not count the run as held. */
+    public static Notice neverActed(String key, String reason) {
+        return new Notice(key, key + NEVER_ACTED + reason, true);
+    }
+
+    /** Whether a warning is that of {@link #neverActed}. */
+    public static boolean saysNeverActed(String sentence) {
+        return sentence.contains(NEVER_ACTED);
     }
 
     /** Something that may make the results misleading. It is shown if any replication reports it. */

@@ -92,6 +92,12 @@ final class MembersSchema {
             "How long a founder or newcomer listens to a member before it names that one as a witness."
                     + " Members of an established network have done so before the run.");
 
+    static final Key<NodeSelector> LISTED = Key.optional(
+            "listed",
+            SelectorSchema.NODES,
+            "all but strangers and faulty nodes",
+            "Nodes on the member list, which every node holds from the start. One listed or trusted neighbour keeps a node online. {fraction: 0} is a network without a list.");
+
     private MembersSchema() {}
 
     /** Checks the nodes that are listed by id; rules such as {@code all} skip founders and inviters. */
@@ -147,6 +153,7 @@ final class MembersSchema {
                 fields.get(JOINS),
                 fields.get(OFFICE_HOURS),
                 fields.get(WITH_WITNESSES),
-                fields.get(PROVEN));
+                fields.get(PROVEN),
+                fields.find(LISTED));
     }
 }

@@ -42,7 +42,10 @@ public final class MeteredSchema {
             "20 cr",
             "Value of earlier trades between acquainted peers, which is their trust limit.");
     private static final Key<NodeSelector> STRANGERS = Key.withDefault(
-            "strangers", SelectorSchema.NODES, "{fraction: 0}", "Nodes without earlier trades, which nobody trusts.");
+            "strangers",
+            SelectorSchema.NODES,
+            "{fraction: 0}",
+            "Nodes without earlier trades, which nobody trusts or lists.");
     private static final Key<Long> LOCK_DURATION = Key.withDefault(
             "lock_duration",
             QuantitySchema.durationAtLeast(1_000_000_000),
@@ -81,7 +84,7 @@ public final class MeteredSchema {
             "companions",
             new IntegerSchema(0, 100),
             "3",
-            "Trusted neighbours that a peer must be in contact with to rely on its ledger. 0 is a control.");
+            "Jurors that must answer a node. A value other than 3 is also the number of trusted or listed neighbours that keep it online, instead of one. 0 is a control.");
 
     private static final Key<NodeSelector> METERS =
             Key.required("meters", SelectorSchema.NODES, "Five nodes that sign in the consumers' place.");
@@ -174,6 +177,7 @@ public final class MeteredSchema {
                                     GRACE,
                                     MembersSchema.FOUNDERS,
                                     MembersSchema.JOINS,
+                                    MembersSchema.LISTED,
                                     MembersSchema.OFFICE_HOURS,
                                     MembersSchema.WITH_WITNESSES,
                                     MembersSchema.PROVEN,

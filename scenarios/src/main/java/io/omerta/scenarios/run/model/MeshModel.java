@@ -131,7 +131,9 @@ public final class MeshModel implements ReplicationModel {
         if (twin != null) {
             all.addAll(twin.panels());
         }
-        all.addAll(findings.panels());
+        findings.panels()
+                .forEach(panel ->
+                        all.add(workload instanceof SessionWorkload sessions ? sessions.byKind(panel) : panel));
         return all;
     }
 
@@ -176,6 +178,9 @@ public final class MeshModel implements ReplicationModel {
     @Override
     public List<Notice> notices() {
         List<Notice> all = new ArrayList<>(workload.notices());
+        if (agents != null) {
+            all.addAll(agents.notices());
+        }
         all.addAll(use.notices(findings.observations()));
         return all;
     }

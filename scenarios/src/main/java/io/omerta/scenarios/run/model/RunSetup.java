@@ -62,6 +62,7 @@ public final class RunSetup {
                         "satellite_geo adds the prototype's 600 ms each way, about the round trip of a real link; the connection geostationary adds 300 ms");
             }
             lines.put("Faults", faults(mesh.faults()));
+            MoneyLines.add(mesh.workload(), lines);
             if (scenario.swarm() != null) {
                 lines.put("Swarm testing", "each replication draws further faults or other values");
             }

@@ -66,10 +66,15 @@ public final class AttackJudgement {
 
     /** @param control what the variant is a control of, or null if all defences are on */
     public AttackTrial of(String variant, @Nullable Control control) {
-        List<Verdict> happened = attack.happened().stream()
+        List<Verdict> stated = attack.happened().stream()
                 .map(this::verdict)
                 .map(AttackJudgement::ofHappening)
                 .toList();
+        // A control shows by its success that there was an attack.
+        List<Verdict> happened = control != null || worst(stated) != Outcome.HELD
+                ? stated
+                : Stream.concat(stated.stream(), IdleAttackers.inAll(findings).stream())
+                        .toList();
         boolean tookPlace = happened.stream().allMatch(verdict -> verdict.outcome() == Outcome.HELD);
         // What goes wrong without an attack is no success of it.
         BitSet successes = tookPlace ? successes() : new BitSet();
@@ -104,7 +109,7 @@ public final class AttackJudgement {
                 new Occurrences(exercised.cardinality(), findings.size()),
                 succeeded,
                 tookPlace ? measured : "the attack did not take place",
-                counts(happened),
+                counts(stated),
                 resisted.size(),
                 verdicts);
     }

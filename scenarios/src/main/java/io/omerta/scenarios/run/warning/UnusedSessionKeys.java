@@ -30,6 +30,7 @@ final class UnusedSessionKeys {
             new Part("grace", Metered::graceDays),
             new Part("gossip", Metered::gossip),
             new Part("founders", metered -> metered.members().founders() != null),
+            new Part("listed", metered -> metered.members().listed() != null),
             new Part("joins", metered -> metered.members().joins()),
             new Part("office_hours", metered -> metered.members().officeHours()),
             new Part("with_witnesses", metered -> metered.members().withWitnesses()),
@@ -73,8 +74,7 @@ final class UnusedSessionKeys {
             }
             if (!spec.isMetered()) {
                 idle.add(sentence("metered." + part.key, "only " + otherVersion(spec) + " has it"));
-            } else if (spec.metered().members().founders() != null
-                    && List.of("dealt", "strangers").contains(part.key)) {
+            } else if (spec.metered().members().founders() != null && part.key.equals("dealt")) {
                 idle.add(sentence("metered." + part.key, "with founders, nodes start without earlier trades"));
             }
         }

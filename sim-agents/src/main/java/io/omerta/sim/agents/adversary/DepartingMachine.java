@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -43,6 +45,7 @@ public final class DepartingMachine implements Machine {
     private final IntPredicate fellows;
     private final Function<byte[], @Nullable Envelope> envelopes;
     private final Runnable departed;
+    private final Set<Departure> applied;
     private final Deque<byte[]> sent = new ArrayDeque<>();
     private final Map<Long, Letter> late = new TreeMap<>();
     private long lateEver;
@@ -59,6 +62,18 @@ public final class DepartingMachine implements Machine {
             IntPredicate fellows,
             Function<byte[], @Nullable Envelope> envelopes,
             Runnable departed) {
+        this(machine, departures, fellows, envelopes, departed, new LinkedHashSet<>());
+    }
+
+    /** @param applied receives each departure that has met a message */
+    public DepartingMachine(
+            Machine machine,
+            List<Departure> departures,
+            IntPredicate fellows,
+            Function<byte[], @Nullable Envelope> envelopes,
+            Runnable departed,
+            Set<Departure> applied) {
+        this.applied = applied;
         this.departed = departed;
         this.envelopes = envelopes;
         this.machine = machine;
@@ -85,6 +100,7 @@ public final class DepartingMachine implements Machine {
             return List.of(letter);
         }
 
+        applied.add(departure);
         if (departure instanceof Departure.Withhold) {
             return List.of();
         }

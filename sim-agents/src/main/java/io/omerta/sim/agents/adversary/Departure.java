@@ -114,7 +114,13 @@ public sealed interface Departure {
      *
      * @param field by its path, such as "result.votes"; within a list its first element is meant
      */
-    record Alter(Selection selection, String field, Twist twist) implements Departure {}
+    record Alter(Selection selection, String field, Twist twist) implements Departure {
+        /** Whether it selects a message. */
+        @API(status = API.Status.INTERNAL)
+        public boolean concerns(Envelope envelope, int to, IntPredicate fellows) {
+            return selection.means(envelope, to, fellows);
+        }
+    }
 
     /** Tells half of the peers that there are no funds, and signs both stories; what it selects has no part in it. */
     record Equivocate() implements Departure {

@@ -117,7 +117,12 @@ final class AgentOwner implements NodeOwner {
     private Machine departing(NodeParts parts) {
 
         Machine machine = new DepartingMachine(
-                named(parts), spec.departures(), coalition::has, parts::envelope, () -> tally.departures++);
+                named(parts),
+                spec.departures(),
+                coalition::has,
+                parts::envelope,
+                () -> tally.departures++,
+                tally.applied);
         return new Machine() {
             @Override
             public void on(long nowNanos, Input input, Effects effects) {
@@ -151,6 +156,10 @@ final class AgentOwner implements NodeOwner {
 
     /** A message that another departure handles as well is counted there. */
     private void altered(Envelope envelope, int to) {
+        spec.departures().stream()
+                .filter(departure ->
+                        departure instanceof Departure.Alter lie && lie.concerns(envelope, to, coalition::has))
+                .forEach(tally.applied::add);
         if (spec.departures().stream().noneMatch(departure -> departure.handles(envelope, to, coalition::has))) {
             tally.departures++;
         }
@@ -182,6 +191,7 @@ final class AgentOwner implements NodeOwner {
 
     @Override
     public void stepped(SessionKey key, MachineInput input, Outcome outcome) {
+        tally.occasions.stepped(key);
         if (OwnerTrigger.isCheckup(key.transaction())) {
             return;
         }

@@ -1,5 +1,10 @@
 package io.omerta.sim.agents.node;
 
+import io.omerta.sim.agents.adversary.Departure;
+import io.omerta.sim.network.session.behaviour.Occasion;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
 /** How often an agent did what. */
 final class AgentTally {
     long decisions;
@@ -12,6 +17,11 @@ final class AgentTally {
 
     /** Messages that were not sent as an honest node would. */
     long departures;
+
+    /** The departures that have met a message. */
+    final Set<Departure> applied = new LinkedHashSet<>();
+
+    final Occasion.Seen occasions = new Occasion.Seen();
 
     /** Decisions that could not be carried out, so that the fallback decided. */
     long invalid;

@@ -1,5 +1,6 @@
 package io.omerta.sim.agents.node;
 
+import io.omerta.sim.agents.adversary.Departure;
 import io.omerta.sim.agents.decision.DecisionModel;
 import io.omerta.sim.agents.decision.Usage;
 import io.omerta.sim.agents.llm.Conversations;
@@ -11,12 +12,14 @@ import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.fault.NodeSelection;
+import io.omerta.sim.network.session.behaviour.Occasion;
 import io.omerta.sim.network.session.owner.NodeOwner;
 import io.omerta.sim.network.session.owner.OwnedNode;
 import io.omerta.sim.network.session.owner.OwnerChoice;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -175,6 +178,39 @@ public final class Agents implements OwnerChoice {
             String name, String label, List<AgentOwner> owners, ToLongFunction<AgentTally> count) {
         long sum = owners.stream().map(AgentOwner::tally).mapToLong(count).sum();
         return new Observation(name, label, "", sum);
+    }
+
+    /** Warns of each departure that no node of its agent ever made. */
+    public List<Notice> notices() {
+        List<Notice> notices = new ArrayList<>();
+        for (int i = 0; i < spec.members().size(); i++) {
+            AgentSpec member = spec.members().get(i);
+            List<AgentTally> tallies =
+                    ownersOf(member).stream().map(AgentOwner::tally).toList();
+            for (int j = 0; j < member.departures().size() && !tallies.isEmpty(); j++) {
+                Departure departure = member.departures().get(j);
+                Occasion needed = occasion(departure);
+                if (tallies.stream()
+                        .noneMatch(tally -> tally.applied.contains(departure) || tally.occasions.has(needed))) {
+                    notices.add(Notice.neverActed(
+                            "agents.members[" + i + "].departures[" + j + "]",
+                            needed == Occasion.REPORTED
+                                    ? "its nodes sent no message that it applies to; check its \"messages\", and for those of witnesses set workload.metered.with_witnesses"
+                                    : needed.missing()));
+                }
+            }
+        }
+        return notices;
+    }
+
+    private static Occasion occasion(Departure departure) {
+        if (departure instanceof Departure.Equivocate) {
+            return Occasion.WITNESS;
+        }
+        if (departure instanceof Departure.Fork || departure instanceof Departure.Multiply) {
+            return Occasion.LOCK;
+        }
+        return departure instanceof Departure.Whitewash ? Occasion.NONE : Occasion.REPORTED;
     }
 
     /** What must hold of agents whatever decides for them. */

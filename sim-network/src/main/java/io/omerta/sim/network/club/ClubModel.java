@@ -3,6 +3,9 @@ package io.omerta.sim.network.club;
 import io.omerta.protocol.host.HostLimits;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
@@ -30,6 +33,11 @@ import java.util.stream.Stream;
 final class ClubModel implements ReplicationModel {
     /** IP, UDP, and the transport's sequence number and tag. */
     private static final int HEADER_BYTES = 60;
+
+    private static final int STEWARD = 0;
+
+    /** How often the steward looks for newcomers. A restored one first has so long to get its last list back. */
+    private static final int ADMISSION_MINUTES = 5;
 
     private final Club club;
     private final ClubPlan plan;
@@ -80,6 +88,9 @@ final class ClubModel implements ReplicationModel {
         }
         Member member = club.member(node);
         trade.restarted(node);
+        if (club.spec.hasMemberList()) {
+            command(node, new MemberCommand.Follow(new Appointment(club.peer(STEWARD), "club")).toInput(), 0);
+        }
         return new MemberNode(club, member, new MemberWatch(club, member, trade, truth), trade.vms(member));
     }
 
@@ -110,6 +121,9 @@ final class ClubModel implements ReplicationModel {
                                 && network.getsThrough(other, node));
             }
         }
+        if (club.spec.hasMemberList() && minute % ADMISSION_MINUTES == 0) {
+            admit(minute);
+        }
         while (!wishes.isEmpty() && wishes.element().minute() <= minute) {
             trade.rent(wishes.remove());
         }
@@ -122,6 +136,25 @@ final class ClubModel implements ReplicationModel {
             network.kernel().stop();
         } else {
             network.kernel().schedule(club.nowNanos() + VirtualTime.MINUTE, 0, tick, 0, 0, 0, 0, null);
+        }
+    }
+
+    /** The steward admits newcomers when it is next online. */
+    private void admit(int minute) {
+        Member steward = club.member(STEWARD);
+        Peer peer = steward.peer;
+        if (peer != null
+                && steward.obstacle.isEmpty()
+                && !steward.neighbours.isEmpty()
+                && minute >= steward.restoredMinute + ADMISSION_MINUTES) {
+            List<PeerId> newcomers = plan.members()
+                    .filter(node -> plan.joinMinute(node) <= minute)
+                    .mapToObj(club::peer)
+                    .filter(member -> !peer.members().isListed(member))
+                    .toList();
+            if (!newcomers.isEmpty()) {
+                command(STEWARD, new MemberCommand.Admit(newcomers).toInput(), 0);
+            }
         }
     }
 

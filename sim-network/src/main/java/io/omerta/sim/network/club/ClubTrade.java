@@ -2,6 +2,7 @@ package io.omerta.sim.network.club;
 
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.machine.MachineView;
+import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
@@ -171,6 +172,13 @@ final class ClubTrade {
             }
             default -> {}
         }
+    }
+
+    void declined(int provider, int consumer, Decline reason) {
+        deals.values().stream()
+                .filter(deal ->
+                        deal.provider == provider && deal.consumer == consumer && deal.length > 0 && !deal.isServed)
+                .forEach(deal -> deal.hinder(reason.text()));
     }
 
     /** A VM does not survive its node, which ends the session when it is back. */

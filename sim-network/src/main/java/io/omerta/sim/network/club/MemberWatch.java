@@ -5,6 +5,7 @@ import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Step;
+import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.node.MoneyObserver;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
@@ -62,6 +63,11 @@ record MemberWatch(Club club, Member member, ClubTrade trade, TrueLedger truth) 
             @Override
             public void heard(Struct statement) {
                 truth.received(member.node, statement, club.nowNanos());
+            }
+
+            @Override
+            public void declined(PeerId consumer, Decline reason) {
+                trade.declined(member.node, club.node(consumer), reason);
             }
 
             @Override

@@ -18,6 +18,11 @@ final class LockFailures implements StepWatcher {
     private static final int REASONS_MAX = 20;
 
     private final Map<String, Long> byReason = new TreeMap<>();
+    private final RentalFailures causes;
+
+    LockFailures(RentalFailures causes) {
+        this.causes = causes;
+    }
 
     @Override
     public Interest interest(String transaction, ActorModel role) {
@@ -29,7 +34,7 @@ final class LockFailures implements StepWatcher {
     @Override
     public void stepped(SessionStep step) {
         if (step.failsLock()) {
-            String reason = step.lockFailure();
+            String reason = causes.ofLock(step);
             boolean fits = byReason.size() < REASONS_MAX || byReason.containsKey(reason);
             byReason.merge(fits ? reason : "further reasons", 1L, Long::sum);
         }
@@ -39,8 +44,7 @@ final class LockFailures implements StepWatcher {
         return new CountPanel(
                 "lock-failures",
                 "Why locks failed",
-                "Locks of honest consumers that count in sessions.failed, by the reason that their state"
-                        + " machine gave.",
+                "Locks of honest consumers that count in sessions.failed, by cause.",
                 "reason",
                 Chart.Axis.linear("locks", ""),
                 List.copyOf(byReason.keySet()),

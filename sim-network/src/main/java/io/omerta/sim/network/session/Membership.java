@@ -11,6 +11,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link MembersSpec} of one replication, with its nodes selected. */
 final class Membership {
@@ -20,6 +21,7 @@ final class Membership {
     private final BitSet original;
     private final BitSet withWitnesses;
     private final BitSet strangers;
+    private final @Nullable BitSet listed;
     private final Map<Integer, MembersSpec.Join> joins = new TreeMap<>();
     private final Map<Integer, OnlineHours> offices = new TreeMap<>();
     private final Map<Integer, OnlineHours> laptops = new TreeMap<>();
@@ -34,6 +36,8 @@ final class Membership {
         this.original = selected(founders == null ? new NodeSelector.All() : founders, "founders");
         this.withWitnesses = selected(spec.withWitnesses(), "with-witnesses");
         this.strangers = selected(metered.strangers(), "strangers");
+        NodeSelector list = spec.listed();
+        this.listed = list == null ? null : selected(list, "listed");
         for (int i = 0; i < spec.joins().size(); i++) {
             MembersSpec.Join join = spec.joins().get(i);
             selected(join.nodes(), "joins." + i).stream().forEach(node -> add(node, join));
@@ -83,6 +87,10 @@ final class Membership {
 
     boolean isStranger(int node) {
         return strangers.get(node);
+    }
+
+    boolean isListed(int node, boolean isFaulty) {
+        return listed == null ? !isFaulty && !isStranger(node) : listed.get(node);
     }
 
     boolean wantsWitnesses(int node) {

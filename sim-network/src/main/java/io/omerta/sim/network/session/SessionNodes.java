@@ -156,6 +156,11 @@ final class SessionNodes implements MachineFactory {
         }
 
         @Override
+        public void deviated() {
+            watch.acts().deviated(self.node());
+        }
+
+        @Override
         public NodeParts renamed(int number) {
             return new Parts(population.alias(self.node(), number));
         }

@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +79,10 @@ final class SessionPopulation implements PeerDirectory {
     private final @Nullable Conduct[] conducts;
     private final @Nullable SessionProtocol[] protocols;
     private final int[] inventedSessions;
+
+    /** The entry of {@code faulty} that each faulty node follows. */
+    private final Map<Integer, Integer> faultyEntries = new LinkedHashMap<>();
+
     private final Map<Integer, Set<Integer>> namedProviders = new LinkedHashMap<>();
     private final Map<Integer, List<Integer>> providersKnown = new LinkedHashMap<>();
     private final @Nullable Chain[] bases;
@@ -117,6 +122,7 @@ final class SessionPopulation implements PeerDirectory {
             for (int node : selected(selection, faulty.nodes(), "sessions.faulty." + i)) {
                 if (conducts[node] == null) {
                     conducts[node] = faulty.behaviour();
+                    faultyEntries.put(node, i);
                     protocols[node] = faulty.protocol();
                     inventedSessions[node] = faulty.inventedSessions();
                 }
@@ -270,6 +276,13 @@ final class SessionPopulation implements PeerDirectory {
         return conducts[node];
     }
 
+    /** The nodes that follow an entry of {@code faulty}. */
+    List<Integer> faultyNodes(int entry) {
+        return faultyEntries.keySet().stream()
+                .filter(node -> Objects.equals(faultyEntries.get(node), entry))
+                .toList();
+    }
+
     /** The transactions that a faulty node runs in place of everybody's, null if it does not. */
     @Nullable
     SessionProtocol faultyProtocol(int node) {
@@ -279,6 +292,7 @@ final class SessionPopulation implements PeerDirectory {
     /** The owner of a node wants it to misbehave; what the scenario says of faulty nodes no longer holds for it. */
     void misbehave(int node, Conduct conduct) {
         conducts[node] = conduct;
+        faultyEntries.remove(node);
         protocols[node] = null;
     }
 

@@ -2,6 +2,8 @@ package io.omerta.sim.network.session;
 
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Value;
 import io.omerta.sim.network.session.check.Interest;
 import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.network.session.check.StepWatcher;
@@ -17,6 +19,7 @@ import java.util.function.Predicate;
 final class SessionTimes implements StepWatcher {
     private static final int CONSUMER = 0;
     private static final int PROVIDER = 1;
+    private static final int SERVED = 3;
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** A column of times. */
@@ -41,8 +44,19 @@ final class SessionTimes implements StepWatcher {
             new Milestone("released_s", "00", "Consumer", "RELEASED", "ABANDONED"),
             new Milestone("failed_s", SessionStep::failsLock));
 
-    private final Map<Hash, double[]> sessions = new LinkedHashMap<>();
+    private final RentalFailures causes;
+
+    /** The row of each session that is not retired. */
+    private final Map<Hash, Integer> sessions = new LinkedHashMap<>();
+
     private final List<double[]> rows = new ArrayList<>();
+
+    /** By row: why there was no service; empty if there was, or may still be. */
+    private final List<String> reasons = new ArrayList<>();
+
+    SessionTimes(RentalFailures causes) {
+        this.causes = causes;
+    }
 
     @Override
     public Interest interest(String transaction, ActorModel role) {
@@ -57,12 +71,19 @@ final class SessionTimes implements StepWatcher {
         if (party < 0 || !step.isArrival()) {
             return;
         }
-        double[] row = sessions.computeIfAbsent(step.key().session(), any -> {
+        int index = sessions.computeIfAbsent(step.key().session(), any -> {
             double[] unknown = new double[2 + MILESTONES.size()];
             Arrays.fill(unknown, Double.NaN);
             rows.add(unknown);
-            return unknown;
+            reasons.add("");
+            return rows.size() - 1;
         });
+        double[] row = rows.get(index);
+        if (step.isOf("00@2") && step.enters("Provider", "SERVING")) {
+            reasons.set(index, "");
+        } else if (reasons.get(index).isEmpty() || step.enters("Provider", "DECLINED")) {
+            reasons.set(index, failure(step, row));
+        }
         row[party] = step.node();
         for (int i = 0; i < MILESTONES.size(); i++) {
             Milestone milestone = MILESTONES.get(i);
@@ -72,10 +93,35 @@ final class SessionTimes implements StepWatcher {
         }
     }
 
+    private String failure(SessionStep step, double[] row) {
+        if (step.failsLock()) {
+            return causes.ofLock(step);
+        }
+        if (step.isOf("00@2") && step.enters("Consumer", "WITHDRAWN")) {
+            return "the witnesses did not sign";
+        }
+        if (step.isOf("00@2") && step.enters("Provider", "WAITING")) {
+            return "the provider waits until it can rely on the lock";
+        }
+        if (step.isOf("00@2")
+                && step.enters("Provider", "DECLINED")
+                && step.machine().variable("consumer") instanceof PeerId consumer) {
+            return causes.ofProvider(step.node(), consumer)
+                    .orElse("the lock ended before the provider could rely on it");
+        }
+        if (step.isOf("01@2")
+                && step.enters("Consumer", "ENDED")
+                && step.machine().variable("reason") instanceof Value.EnumMember reason
+                && reason.name().equals("NO_MACHINE")) {
+            return Double.isNaN(row[SERVED]) ? "the provider never accepted the lock" : "no VM started";
+        }
+        return "";
+    }
+
     Records records() {
         List<String> columns = new ArrayList<>(List.of("consumer", "provider"));
         MILESTONES.forEach(milestone -> columns.add(milestone.column()));
-        return new Records("sessions", columns, rows.toArray(double[][]::new));
+        return new Records("sessions", columns, rows.toArray(double[][]::new)).withText("reason", reasons);
     }
 
     @Override

@@ -5,7 +5,9 @@ import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.sim.network.session.check.Progress;
 import io.omerta.sim.network.session.check.SessionCheck;
 import io.omerta.sim.network.workload.Recovery;
+import io.omerta.sim.record.Highlights;
 import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
 import java.util.List;
 
@@ -34,6 +36,15 @@ interface SessionVersion {
     }
 
     default List<Panel> panels() {
+        return List.of();
+    }
+
+    /** Moments to mark on charts over time. */
+    default List<Highlights.Stretch> marks() {
+        return List.of();
+    }
+
+    default List<Notice> notices() {
         return List.of();
     }
 }

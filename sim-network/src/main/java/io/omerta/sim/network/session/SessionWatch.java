@@ -49,8 +49,9 @@ final class SessionWatch implements NodeLifecycle {
     private final OnlyLiarsAccused accusations;
     private final ProofSpread proofs;
     private final LockTimes locks = new LockTimes();
-    private final LockFailures failures = new LockFailures();
-    private final SessionTimes times = new SessionTimes();
+    private final LockFailures failures;
+    private final SessionTimes times;
+    private final FaultyActs acts;
     private final SessionsUnderWay underWay = new SessionsUnderWay();
     private final Refusals refusals = new Refusals();
     private final LongSupplier nowNanos;
@@ -77,7 +78,11 @@ final class SessionWatch implements NodeLifecycle {
             ProofSpread proofs,
             TransitionCounts transitions,
             Absences absences,
+            RentalFailures causes,
             LongSupplier nowNanos) {
+        this.failures = new LockFailures(causes);
+        this.times = new SessionTimes(causes);
+        this.acts = new FaultyActs(population);
         this.population = population;
         this.book = new SessionBook(absences);
         this.unchecked = new SessionBook(book.absences());
@@ -195,6 +200,10 @@ final class SessionWatch implements NodeLifecycle {
         return faulty;
     }
 
+    FaultyActs acts() {
+        return acts;
+    }
+
     /** Whether steps are not looked at for the moment. */
     void pause(boolean whether) {
         paused = whether;
@@ -258,6 +267,7 @@ final class SessionWatch implements NodeLifecycle {
             role.counter.count(step);
             if (!honest[node] && population.conduct(node) != null) {
                 faulty.count(node, key.session(), step.outcome());
+                acts.stepped(node, key);
             } else if (file(now, step, honest[node] ? role.audience : role.uncheckedAudience)) {
                 marks.took(step.input());
             }

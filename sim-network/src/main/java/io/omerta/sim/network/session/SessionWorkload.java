@@ -3,7 +3,6 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.MachineFactory;
 import io.omerta.protocol.host.Parcel;
-import io.omerta.protocol.peer.Traffic;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.wire.PeerId;
@@ -29,6 +28,7 @@ import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Coverage;
+import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings.Check;
@@ -70,7 +70,8 @@ public final class SessionWorkload implements Workload {
     private final SimHost host;
     private final SessionStarts starts;
     private final SessionVersion version;
-    private final Traffic traffic = new Traffic();
+    private final TrafficMetrics traffic = new TrafficMetrics(HEADER_BYTES);
+    private final RentalFailures failures;
 
     /** What one consumer has to do, if there is a job. */
     private final @Nullable JobOwner job;
@@ -124,8 +125,10 @@ public final class SessionWorkload implements Workload {
         leaveNodes(choice, network);
         MachineReach reach = new MachineReach(network, population);
         this.job = task == null || machines == null ? null : job(task, machines, reach);
-        WholePeers whole = wholePeers(reach, setups);
         Absences absences = new Absences(nodes.nodes());
+        this.failures = new RentalFailures(network, population, absences);
+        WholePeers whole =
+                spec.isOfWholePeers() ? new WholePeers(population, spec, this.overlay, reach, failures, setups) : null;
         this.version = whole == null || setups == null
                 ? new SessionsV1(spec, population, economy)
                 : new SessionsV2(
@@ -139,8 +142,8 @@ public final class SessionWorkload implements Workload {
         this.properties = new SessionProperties(spec, recovery, population, version, this::isHonest);
         this.proofs = new ProofSpread(TimeUnit.MILLISECONDS.toNanos(WholePeers.ROUND_MILLIS), population::creditMicros);
         this.transitions = new TransitionCounts(spec.protocol().transactions());
-        this.watch =
-                new SessionWatch(population, properties, marks, owners, proofs, transitions, absences, kernel::now);
+        this.watch = new SessionWatch(
+                population, properties, marks, owners, proofs, transitions, absences, failures, kernel::now);
         network.addLifecycle(watch);
         if (machines != null) {
             network.addLifecycle(machines);
@@ -206,7 +209,7 @@ public final class SessionWorkload implements Workload {
         @Override
         public void onSent(int from, int to, Parcel payload) {
             if (sendsFrames) {
-                traffic.count(payload);
+                traffic.count(kernel.now(), from, to, payload);
             }
         }
 
@@ -282,10 +285,6 @@ public final class SessionWorkload implements Workload {
         return EclipsedOverlay.of(overlay, victims, by);
     }
 
-    private @Nullable WholePeers wholePeers(MachineReach reach, @Nullable Acquaintances setups) {
-        return spec.isOfWholePeers() ? new WholePeers(population, spec, overlay, reach, setups) : null;
-    }
-
     private SessionLimits limits() {
         return SessionLimits.DEFAULT.withOpeningsGivingWay(spec.openingsGiveWay());
     }
@@ -347,7 +346,7 @@ public final class SessionWorkload implements Workload {
         if (spec.isOfWholePeers()) {
             observations.addAll(proofs.observations(watch::isHonest, watch.honestNodes(), spec.runsVersion(1)));
             observations.addAll(new Neighbourhoods(overlay, watch::isHonest).observations());
-            observations.addAll(TrafficMetrics.of(traffic));
+            observations.addAll(traffic.observations());
         }
         observations.addAll(properties.observations());
         return observations;
@@ -378,7 +377,28 @@ public final class SessionWorkload implements Workload {
 
     @Override
     public Highlights highlights() {
-        return new Highlights(List.of(), population.members().nights(kernel.now()));
+        return new Highlights(
+                List.of(),
+                Stream.concat(population.members().nights(kernel.now()).stream(), version.marks().stream())
+                        .toList());
+    }
+
+    /** A chart of the network, by the kinds of frames if it shows traffic. */
+    public Panel byKind(Panel ofNetwork) {
+        return spec.isOfWholePeers() ? traffic.byKind(ofNetwork, kernel.now()) : ofNetwork;
+    }
+
+    @Override
+    public void warmUpEnded() {
+        traffic.warmUpEnded(kernel.now());
+    }
+
+    @Override
+    public List<Notice> notices() {
+        end();
+        return Stream.of(watch.acts().notices(spec), failures.notices(), version.notices())
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override

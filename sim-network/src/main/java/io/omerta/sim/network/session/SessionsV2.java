@@ -14,7 +14,9 @@ import io.omerta.sim.network.session.check.StepsHold;
 import io.omerta.sim.network.session.ledger.LedgerAudit;
 import io.omerta.sim.network.workload.Recovery;
 import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.record.Highlights;
 import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,5 +116,15 @@ final class SessionsV2 implements SessionVersion {
     @Override
     public List<Panel> panels() {
         return audit.panels();
+    }
+
+    @Override
+    public List<Highlights.Stretch> marks() {
+        return audit.marks();
+    }
+
+    @Override
+    public List<Notice> notices() {
+        return audit.notices();
     }
 }

@@ -9,6 +9,7 @@ import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneyObserver;
 import io.omerta.protocol.peer.AddressBook;
@@ -31,10 +32,12 @@ import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -59,6 +62,8 @@ final class WholePeers {
     private final Addresses addresses = new Addresses();
     private final SortedMap<PeerId, Long> grantsMicros = new TreeMap<>();
 
+    private final Set<PeerId> listed = new LinkedHashSet<>();
+    private final RentalFailures failures;
     private final List<byte[]> met;
     private final boolean startsWithHeads;
     private final boolean readsOldBlocks;
@@ -79,7 +84,9 @@ final class WholePeers {
             SessionsSpec spec,
             Overlay overlay,
             MachineReach reach,
+            RentalFailures failures,
             @Nullable Acquaintances money) {
+        this.failures = failures;
         this.reach = reach;
         this.money = money;
         this.limits = limits(spec);
@@ -92,6 +99,9 @@ final class WholePeers {
         boolean runsVersion1 = money == null || money.followsVersion1();
         for (int node = 0; node < population.nodes(); node++) {
             PeerId peer = population.peer(node);
+            if (population.members().isListed(node, population.conduct(node) != null)) {
+                listed.add(peer);
+            }
             if (runsVersion1) {
                 grantsMicros.put(peer, population.incomeMicros(peer));
             }
@@ -157,11 +167,13 @@ final class WholePeers {
             BiConsumer<Integer, PeerId> accused,
             Consumer<Struct> heard) {
         Peer.Setup setup = setup(self);
-        return new Peer(
+        Peer peer = new Peer(
                 setup,
-                new Watcher(self.node(), sessions, accused, heard),
+                new Watcher(self.node(), sessions, accused, heard, failures),
                 senses,
                 programs.computeIfAbsent(setup.transactions(), population::programs));
+        peer.money().ifPresent(node -> node.listMembers(listed));
+        return peer;
     }
 
     /** As a live node does when it starts. */
@@ -224,7 +236,11 @@ final class WholePeers {
     }
 
     private record Watcher(
-            int node, SessionObserver sessions, BiConsumer<Integer, PeerId> accused, Consumer<Struct> heard)
+            int node,
+            SessionObserver sessions,
+            BiConsumer<Integer, PeerId> accused,
+            Consumer<Struct> heard,
+            RentalFailures failures)
             implements PeerObserver {
         @Override
         public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
@@ -273,6 +289,11 @@ final class WholePeers {
                 @Override
                 public void heard(Struct statement) {
                     heard.accept(statement);
+                }
+
+                @Override
+                public void declined(PeerId consumer, Decline reason) {
+                    failures.declined(node, consumer, reason);
                 }
 
                 @Override

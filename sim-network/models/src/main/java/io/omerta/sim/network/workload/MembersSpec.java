@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param officeHours of two entries that select a node, the first applies
  * @param withWitnesses members that turn witnesses on; without a grace period, all use them
  * @param provenNanos how long a new node must have listened to a member before it names that one as a witness
+ * @param listed the nodes on the member list; null for all but strangers and faulty nodes
  */
 @API(status = API.Status.STABLE)
 public record MembersSpec(
@@ -21,7 +22,8 @@ public record MembersSpec(
         List<Join> joins,
         List<OfficeHours> officeHours,
         NodeSelector withWitnesses,
-        long provenNanos) {
+        long provenNanos,
+        @Nullable NodeSelector listed) {
     /** An established network whose members are always online. */
     public static final MembersSpec USUAL =
             new MembersSpec(null, List.of(), List.of(), new NodeSelector.Fraction(0), VirtualTime.DAY);
@@ -29,6 +31,16 @@ public record MembersSpec(
     public MembersSpec {
         joins = List.copyOf(joins);
         officeHours = List.copyOf(officeHours);
+    }
+
+    /** With the default member list. */
+    public MembersSpec(
+            @Nullable NodeSelector founders,
+            List<Join> joins,
+            List<OfficeHours> officeHours,
+            NodeSelector withWitnesses,
+            long provenNanos) {
+        this(founders, joins, officeHours, withWitnesses, provenNanos, null);
     }
 
     /**

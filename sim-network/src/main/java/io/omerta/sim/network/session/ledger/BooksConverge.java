@@ -24,6 +24,7 @@ final class BooksConverge implements SessionCheck {
     private long judgedNanos;
     private double lostMicros = Double.NaN;
     private double notFirmMicros = Double.NaN;
+    private double excessMicros = Double.NaN;
 
     BooksConverge(AuditedNodes nodes, Connectivity connectivity, TrueLedger truth) {
         this.nodes = nodes;
@@ -48,10 +49,40 @@ final class BooksConverge implements SessionCheck {
 
     @Override
     public String idle() {
-        return findings.checked() > 0
-                ? ""
-                : "no account was judged: that takes three hours after its last payment in which all running"
-                        + " nodes are connected and none joins or leaves; increase \"duration\"";
+        if (applies()) {
+            return "";
+        }
+        String unstable = connectivity.instability();
+        String reason = !unstable.isEmpty()
+                ? unstable
+                : truth.active().isEmpty()
+                        ? "no lock was made; the sessions table has the reasons"
+                        : leftOut().equals(truth.active())
+                                ? "every account that traded is disputed"
+                                : "that takes three hours after an account's last payment; increase \"duration\"";
+        return "no account was judged at the end of the run: " + reason;
+    }
+
+    /** An early check can show a violation, but not that the property holds. */
+    @Override
+    public boolean applies() {
+        return findings.violations() > 0 || !Double.isNaN(lostMicros);
+    }
+
+    @Override
+    public String measured() {
+        int disputed = leftOut().cardinality();
+        return findings
+                + (disputed == 0
+                        ? ""
+                        : "; " + disputed + " of " + truth.active().cardinality() + " accounts left out as disputed");
+    }
+
+    /** The disputed accounts among those that have traded. */
+    BitSet leftOut() {
+        BitSet disputed = truth.disputed();
+        disputed.and(truth.active());
+        return disputed;
     }
 
     @Override
@@ -72,6 +103,26 @@ final class BooksConverge implements SessionCheck {
         lostMicros = Double.NaN;
         notFirmMicros = Double.NaN;
         judge(book.horizonNanos());
+        if (connectivity.instability().isEmpty()) {
+            excessMicros = 0;
+            connectivity.online().stream().forEach(node -> checkSupply(node, book.horizonNanos()));
+        }
+    }
+
+    /** Disputed accounts have no true balance, but their sum has a bound. */
+    private void checkSupply(int node, long nowNanos) {
+        long excess = truth.excessMicros(node, nowNanos);
+        excessMicros = Math.max(excessMicros, (double) excess);
+        if (excess > 0) {
+            findings.expect(
+                    false,
+                    nowNanos,
+                    () -> String.format(
+                            Locale.ROOT,
+                            "the ledger of %s holds %.6f cr more than the money supply",
+                            nodes.name(node),
+                            excess / MICROS));
+        }
     }
 
     private void judge(long nowNanos) {
@@ -134,6 +185,12 @@ final class BooksConverge implements SessionCheck {
                         "books.not_firm",
                         "settled money that is not firm, in the worst ledger",
                         "cr",
-                        notFirmMicros / MICROS));
+                        notFirmMicros / MICROS),
+                new Observation(
+                        "books.excess", "money beyond the supply, in the worst ledger", "cr", excessMicros / MICROS),
+                Observation.count(
+                        "books.disputed",
+                        "accounts left out as disputed",
+                        leftOut().cardinality()));
     }
 }

@@ -17,11 +17,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * An honest provider loses nothing to honest consumers or on a confirmed lock. To others it loses at most their trust limits and its
@@ -46,6 +48,10 @@ final class BoundedLosses implements SessionCheck {
     private final Set<Sale> paidInFull = new LinkedHashSet<>();
     private final Findings findings = new Findings();
     private long updatedNanos;
+    private long notGuaranteedMicros;
+
+    /** Payments between honest members that are overdue at the end, and that an unstable network kept from being judged. */
+    private long unjudged;
 
     BoundedLosses(AuditedNodes nodes, Connectivity connectivity, TrueLedger truth, Sales sales) {
         this.nodes = nodes;
@@ -69,19 +75,50 @@ final class BoundedLosses implements SessionCheck {
         return findings;
     }
 
-    /** Only once a payment is due to be confirmed. */
+    /** Only once a payment is due to be confirmed. Early payments alone do not make it hold. */
     @Override
     public boolean applies() {
+        if (unjudged > 0 && hasJudged()) {
+            return findings.violations() > 0;
+        }
         return sales.foldedCount() > 0
                 || sales.all().anyMatch(sale -> updatedNanos >= sale.lastStepNanos + CONFIRMED_NANOS);
     }
 
     @Override
     public String idle() {
-        return judged.isEmpty() && sales.foldedCount() == 0
-                ? "no payment was judged: that takes 95 min after its session, or three stable hours after an outage;"
-                        + " increase \"duration\""
-                : "";
+        if (unjudged > 0) {
+            return (hasJudged()
+                            ? unjudged + (unjudged == 1 ? " unconfirmed payment was" : " unconfirmed payments were")
+                                    + " not judged"
+                            : "no payment was judged")
+                    + ": " + connectivity.instability();
+        }
+        return hasJudged()
+                ? ""
+                : "no payment was judged: that takes 95 min after its session, or three stable hours after an outage; increase \"duration\"";
+    }
+
+    /** Whether early payments were judged, but unconfirmed later ones could not be. */
+    boolean hasUnjudged() {
+        return unjudged > 0 && hasJudged() && findings.violations() == 0;
+    }
+
+    private boolean hasJudged() {
+        return !judged.isEmpty() || sales.foldedCount() > 0;
+    }
+
+    @Override
+    public String measured() {
+        return findings
+                + (notGuaranteedMicros == 0
+                        ? ""
+                        : String.format(Locale.ROOT, "; not guaranteed: %.2f cr", notGuaranteedMicros / 1e6));
+    }
+
+    /** What providers lost through double spending in a partition of over half an hour. */
+    long notGuaranteedMicros() {
+        return notGuaranteedMicros;
     }
 
     @Override
@@ -136,6 +173,9 @@ final class BoundedLosses implements SessionCheck {
             return;
         }
         long missing = Math.max(0, dueMicros - sales.paidMicros(worst.get(), sale));
+        if (sale.isExpired && missing > 0) {
+            return; // the ledger may have forgotten what it paid
+        }
         boolean isHonest = nodes.isHonest(sale.lock.account());
         // A faulty consumer can void its lock, but can take nothing back from one that is confirmed.
         boolean isViolation = missing > 0
@@ -183,7 +223,15 @@ final class BoundedLosses implements SessionCheck {
         sales.foldedPairs()
                 .filter(pair -> !nodes.isHonest(pair.consumer()))
                 .forEach(pair -> lost.put(pair.provider(), 0L));
+        Predicate<PeerId> isExempt = paysWithSplitMoney();
+        unjudged = connectivity.instability().isEmpty()
+                ? 0
+                : sales.all().filter(this::isOverdue).count();
         judged.forEach((sale, judgement) -> {
+            if (judgement.missingMicros > 0 && isExempt.test(sale.lock.account())) {
+                notGuaranteedMicros += judgement.missingMicros;
+                return;
+            }
             findings.expect(judgement.violation.isEmpty(), judgement.atNanos, judgement::violation);
             if (!nodes.isHonest(sale.lock.account())) {
                 lost.merge(sale.provider, judgement.missingMicros, Long::sum);
@@ -205,8 +253,34 @@ final class BoundedLosses implements SessionCheck {
         });
     }
 
+    private boolean isOverdue(Sale sale) {
+        return nodes.isHonest(sale.lock.account())
+                && updatedNanos >= sale.lastStepNanos + CONFIRMED_NANOS
+                && sale.confirmedMicros < sale.earnedMicros
+                && !paidInFull.contains(sale);
+    }
+
+    /** The consumers that spent money twice in a long partition, and the honest ones that may pass such money on. */
+    private Predicate<PeerId> paysWithSplitMoney() {
+        List<PeerId> spenders = truth.doubleSpends().stream()
+                .filter(twice ->
+                        connectivity.wasSplitAt(twice.firstNanos()) || connectivity.wasSplitAt(twice.secondNanos()))
+                .map(TrueLedger.DoubleSpend::account)
+                .filter(account -> !nodes.isHonest(account))
+                .distinct()
+                .toList();
+        BitSet disputed = spenders.isEmpty() ? new BitSet() : truth.disputed();
+        return consumer ->
+                spenders.contains(consumer) || (nodes.isHonest(consumer) && disputed.get(nodes.node(consumer)));
+    }
+
     List<Observation> observations() {
         return List.of(
+                new Observation(
+                        "books.not_guaranteed",
+                        "earnings lost to double spending in a long partition",
+                        "cr",
+                        notGuaranteedMicros / 1e6),
                 Observation.count(
                         "books.compared", "sessions whose payment was judged", judged.size() + sales.foldedCount()),
                 new Observation(

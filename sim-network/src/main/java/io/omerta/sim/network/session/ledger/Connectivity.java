@@ -1,25 +1,31 @@
 package io.omerta.sim.network.session.ledger;
 
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.node.OfflineReason;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NetworkObserver;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.session.check.Absences;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Which honest nodes can know all statements, going by the messages that the network delivers. Whether a node considers itself
- * online plays no part.
+ * Which honest nodes can know all statements, going by the messages that the network delivers.
  *
- * <p>The <em>core</em> is the largest connected group of running honest nodes, without those that lack trusted peers or a correct
- * clock.
+ * <p>The <em>core</em> is the largest connected group of running honest nodes, without those that have a wrong clock, or whose
+ * neighbours do not keep them {@linkplain MoneyNode#isOnlineWith online}.
  */
 final class Connectivity implements NetworkObserver {
     static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -30,8 +36,8 @@ final class Connectivity implements NetworkObserver {
     /** Largest clock error, and longest delay of a message. */
     private static final long SKEW_NANOS = TimeUnit.SECONDS.toNanos(28);
 
-    /** The protocol ignores an anchor after 24 hours; restarts lose some of the count. */
-    private static final long DEPARTED_NANOS = TimeUnit.HOURS.toNanos(26);
+    /** The guarantees assume that gossip reaches all running nodes within this time. */
+    private static final long SPLIT_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     private final Network network;
     private final AuditedNodes nodes;
@@ -42,11 +48,16 @@ final class Connectivity implements NetworkObserver {
     private long changedNanos;
     private long longestOutageNanos;
 
+    /** The start and the end of each partition of over half an hour. */
+    private final NavigableMap<Long, Long> splits = new TreeMap<>();
+
+    private long wholeNanos;
+
     /** The neighbours of one node. */
     private static final class Contacts {
         final int[] peers;
         final long[] receivedNanos;
-        final long[] silentNanos;
+
         long absentNanos;
         long lastOutsideNanos;
         long lastInsideNanos;
@@ -54,7 +65,6 @@ final class Connectivity implements NetworkObserver {
         Contacts(int[] peers) {
             this.peers = peers;
             this.receivedNanos = new long[peers.length];
-            this.silentNanos = new long[peers.length];
         }
     }
 
@@ -95,10 +105,13 @@ final class Connectivity implements NetworkObserver {
                     online.get(node)
                             && absent == contacts[node].absentNanos
                             && hasCorrectClock(node)
-                            && hasTrustedPeers(node));
+                            && hasKnownNeighbour(node)
+                            && !isMisledByClock(node));
             contacts[node].absentNanos = absent;
         }
-        steady.and(largestComponent());
+        BitSet largest = largestComponent();
+        noteSplit(largest);
+        steady.and(largest);
         if (!steady.equals(core) || !steady.equals(online)) {
             changedNanos = now();
         }
@@ -118,31 +131,63 @@ final class Connectivity implements NetworkObserver {
         return Math.abs(network.clockNanos(node) - now()) <= SKEW_NANOS;
     }
 
-    /** Trust limits are read as configuration: a node that wrongly trusts nobody is not judged, so nothing holds because of it. */
-    private boolean hasTrustedPeers(int node) {
+    private boolean hasKnownNeighbour(int node) {
         Contacts of = contacts[node];
-        MoneySetup setup = nodes.setup(node);
-        MoneyNode money = nodes.money(node).orElseThrow();
-        int trusted = 0;
-        int anchors = 0;
-        boolean hasCompany = false;
+        List<PeerId> heard = new ArrayList<>(of.peers.length);
         for (int i = 0; i < of.peers.length; i++) {
-            PeerId peer = nodes.peer(of.peers[i]);
             if (now() - of.receivedNanos[i] <= SILENCE_NANOS && hasCorrectClock(of.peers[i])) {
-                hasCompany = true;
-                trusted += money.weightMicros(peer) > 0 ? 1 : 0;
-                of.silentNanos[i] = -PERIOD_NANOS;
+                heard.add(nodes.peer(of.peers[i]));
             }
         }
-        for (int i = 0; hasCompany && i < of.peers.length; i++) {
-            of.silentNanos[i] += PERIOD_NANOS;
-            boolean isNotMissed = of.silentNanos[i] == 0 || of.silentNanos[i] >= DEPARTED_NANOS;
-            anchors += isNotMissed && setup.introducedMicros().containsKey(nodes.peer(of.peers[i])) ? 1 : 0;
+        return nodes.money(node).orElseThrow().isOnlineWith(heard);
+    }
+
+    /** The wrong clock of an honest anchor takes others offline too. An attacker's must not, so it is no excuse. */
+    private boolean isMisledByClock(int node) {
+        MoneyNode money = nodes.money(node).orElseThrow();
+        return !money.isAwake()
+                && money.whyOffline().equals(Optional.of(OfflineReason.CLOCK))
+                && Arrays.stream(contacts[node].peers).anyMatch(peer -> nodes.isHonest(peer) && !hasCorrectClock(peer));
+    }
+
+    /** Only a fault of the network counts. Attackers that isolate a node are within the threat model. */
+    private void noteSplit(BitSet largest) {
+        if (online.stream().allMatch(node -> largest.get(node) || canTalk(node, largest.nextSetBit(0)))) {
+            wholeNanos = now();
+        } else if (now() - wholeNanos > SPLIT_NANOS) {
+            splits.put(wholeNanos - SILENCE_NANOS, now());
         }
-        return trusted >= setup.companions()
-                || (setup.introducedMicros().isEmpty()
-                        ? hasCompany
-                        : trusted > 0 && anchors == setup.introducedMicros().size());
+    }
+
+    /** Whether a time falls into a partition of over half an hour. */
+    boolean wasSplitAt(long timeNanos) {
+        Map.Entry<Long, Long> split = splits.floorEntry(timeNanos);
+        return split != null && timeNanos <= split.getValue();
+    }
+
+    /** Why the network has not been stable for three hours, with the next step; empty if it has. */
+    String instability() {
+        if (stableNanos() >= TrueLedger.SETTLED_NANOS) {
+            return "";
+        }
+        if (online.cardinality() < 2) {
+            return "fewer than two honest nodes are running; let \"duration\" end three hours into common working hours";
+        }
+        BitSet largest = largestComponent();
+        return first(node -> !hasCorrectClock(node))
+                .map(node -> LedgerAudit.clockError(network, node) + "; end its clock fault")
+                .or(() -> first(node -> !largest.get(node))
+                        .map(node ->
+                                nodes.name(node) + " is cut off from the others; check \"faults\" and network.overlay"))
+                .or(() -> first(node -> !hasKnownNeighbour(node))
+                        .map(node ->
+                                nodes.name(node) + " has no trusted or listed neighbour; see workload.metered.listed"))
+                .orElse(
+                        "that takes three hours in which all running nodes are connected and none joins or leaves; increase \"duration\"");
+    }
+
+    private Optional<Integer> first(IntPredicate matches) {
+        return online.stream().filter(matches).boxed().findFirst();
     }
 
     private BitSet largestComponent() {

@@ -10,10 +10,13 @@ import io.omerta.sim.network.Network;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.session.check.Absences;
 import io.omerta.sim.network.session.check.SessionCheck;
+import io.omerta.sim.record.Highlights;
 import io.omerta.sim.stats.Observation;
+import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -23,6 +26,9 @@ public final class LedgerAudit {
 
     /** Younger payments are not in {@code books.accepted}: a laptop may have been suspended ever since. */
     private static final long ACCEPTED_AFTER_NANOS = TimeUnit.HOURS.toNanos(23);
+
+    /** More would hide the curves. */
+    private static final int MARKS_MAX = 3;
 
     private final EventKernel kernel;
     private final AuditedNodes nodes;
@@ -41,7 +47,7 @@ public final class LedgerAudit {
         this.nodes = nodes;
         this.connectivity = new Connectivity(network, overlay, nodes, absences);
         this.truth = new TrueLedger(nodes, reader);
-        this.sales = new Sales(nodes, reader);
+        this.sales = new Sales(nodes, reader, truth);
         this.losses = new BoundedLosses(nodes, connectivity, truth, sales);
         this.convergence = new BooksConverge(nodes, connectivity, truth);
         this.tick = kernel.eventType("sessions: audit", (target, source, a, b, c, body) -> tick());
@@ -150,5 +156,40 @@ public final class LedgerAudit {
 
     public List<Panel> panels() {
         return charts.panels(!IntStream.range(0, nodes.count()).allMatch(nodes::isHonest));
+    }
+
+    /** The first double spends, to the minute, for charts over time. */
+    public List<Highlights.Stretch> marks() {
+        return truth.doubleSpends().stream()
+                .map(twice -> TimeUnit.NANOSECONDS.toMinutes(twice.secondNanos()))
+                .distinct()
+                .limit(MARKS_MAX)
+                .map(minute -> new Highlights.Stretch("double spend", 60.0 * minute, 60.0 * minute))
+                .toList();
+    }
+
+    /** What the properties have left out, if it matters. To be called after they have ended. */
+    public List<Notice> notices() {
+        List<Notice> notices = new ArrayList<>();
+        if (losses.notGuaranteedMicros() > 0) {
+            notices.add(Notice.warning(
+                    "books.not_guaranteed",
+                    String.format(
+                            Locale.ROOT,
+                            "not guaranteed: money was spent twice in a partition of over half an hour; some ledgers refuse %.2f cr of earnings, and they differ on %.0f accounts",
+                            losses.notGuaranteedMicros() / 1e6,
+                            differing(nodes.count()))));
+        }
+        if (losses.hasUnjudged()) {
+            notices.add(Notice.warning(losses.id(), "bounded-losses has no verdict: " + losses.idle()));
+        }
+        return notices;
+    }
+
+    /** Such as "the clock of node_0 is 90 s fast". */
+    public static String clockError(Network network, int node) {
+        long nanos = network.clockNanos(node) - network.kernel().now();
+        return "the clock of " + network.population().id(node) + " is " + Math.round(Math.abs(nanos) / 1e9) + " s "
+                + (nanos > 0 ? "fast" : "slow");
     }
 }

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The sessions of honest providers: what each has earned, and which ledgers confirm it. */
 final class Sales {
@@ -35,6 +36,9 @@ final class Sales {
 
     /** Acceptance is reported only for older sales, so until then one ledger that confirms nothing is the whole answer. */
     private static final long YOUNG_NANOS = TimeUnit.HOURS.toNanos(12);
+
+    /** For so much longer an unconfirmed sale is looked for in balances, which a node that has just returned gets from its jury. */
+    private static final long LATE_SECONDS = 7L * MoneyTerms.DAY;
 
     static final class Sale {
         final int provider;
@@ -50,6 +54,12 @@ final class Sales {
 
         /** Nodes that confirm all that was earned. */
         private final BitSet confirming = new BitSet();
+
+        /** Those of them that have no lock to show for it, but the true balance of the provider. */
+        private final BitSet byBalance = new BitSet();
+
+        /** Whether ledgers may have forgotten the lock. */
+        boolean isExpired;
 
         /** Honest nodes beside the provider, and the sum of what they confirm. */
         int others;
@@ -111,7 +121,13 @@ final class Sales {
     private final Set<Hash> retired = new LinkedHashSet<>();
     private final Map<Pair, Totals> folded = new LinkedHashMap<>();
 
-    Sales(AuditedNodes nodes, StatementReader reader) {
+    private final TrueLedger truth;
+
+    /** The true balances during one update, once they are needed. */
+    private long @Nullable [] trueMicros;
+
+    Sales(AuditedNodes nodes, StatementReader reader, TrueLedger truth) {
+        this.truth = truth;
         this.nodes = nodes;
         this.reader = reader;
     }
@@ -128,6 +144,7 @@ final class Sales {
                 sale.earnedMicros = total.value();
                 sale.earnedNanos = step.timeNanos();
                 sale.confirming.clear();
+                sale.byBalance.clear();
             }
             sale.servedMicros = machine.variable("owed") instanceof Value.Int owed
                     ? owed.value()
@@ -139,7 +156,13 @@ final class Sales {
 
     /** Reads the ledgers. */
     void update(BitSet online, long nowNanos) {
-        open.removeIf(sale -> nodes.clockSeconds(nowNanos) > sale.lock.deadlineSeconds() + FINAL_SECONDS);
+        trueMicros = null;
+        long now = nodes.clockSeconds(nowNanos);
+        open.forEach(sale -> sale.isExpired = now > sale.lock.deadlineSeconds() + FINAL_SECONDS);
+        open.removeIf(sale -> sale.isExpired
+                && (sale.confirmedMicros == sale.earnedMicros
+                        || !nodes.isHonest(sale.lock.account())
+                        || now > sale.lock.deadlineSeconds() + LATE_SECONDS));
         int[] members = IntStream.range(0, nodes.count())
                 .filter(node -> nodes.isHonest(node) && nodes.money(node).isPresent())
                 .toArray();
@@ -151,20 +174,37 @@ final class Sales {
             }
             long least = online.isEmpty() ? sale.confirmedMicros : sale.earnedMicros;
             sale.others = 0;
-            sale.acceptedMicros = 0;
+            long accepted = 0;
             for (int node : members) {
                 long paid = sale.confirming.get(node)
                         ? sale.earnedMicros
                         : Math.min(sale.earnedMicros, paidMicros(node, sale));
+                if (paid < sale.earnedMicros && online.get(node) && isInBalance(node, sale, online, nowNanos)) {
+                    sale.byBalance.set(node);
+                    paid = sale.earnedMicros;
+                }
                 sale.confirming.set(node, paid == sale.earnedMicros);
                 least = online.get(node) ? Math.min(least, paid) : least;
                 if (node != sale.provider) {
                     sale.others++;
-                    sale.acceptedMicros += paid;
+                    accepted += paid;
                 }
             }
-            sale.confirmedMicros = least;
+            sale.confirmedMicros = Math.max(least, sale.isExpired ? sale.confirmedMicros : 0);
+            sale.acceptedMicros = Math.max(accepted, sale.isExpired ? sale.acceptedMicros : 0);
         }
+    }
+
+    /** A ledger confirms a payment that its balances include, even if a jury supplied them. */
+    private boolean isInBalance(int node, Sale sale, BitSet online, long nowNanos) {
+        if (nowNanos - sale.earnedNanos < YOUNG_NANOS
+                || truth.claimedMicros(sale.lock.id(), nowNanos, online) < sale.earnedMicros) {
+            return false;
+        }
+        if (trueMicros == null) {
+            trueMicros = truth.freeMicros(online, nowNanos);
+        }
+        return nodes.books(node).own().freeMicros(nodes.peer(sale.provider)) == trueMicros[sale.provider];
     }
 
     private boolean isYoungAndUnconfirmed(Sale sale, int node, long nowNanos) {
@@ -173,11 +213,14 @@ final class Sales {
 
     /** What one ledger confirms now. */
     long paidMicros(int node, Sale sale) {
+        if (sale.byBalance.get(node) || (sale.isExpired && sale.confirming.get(node))) {
+            return sale.earnedMicros;
+        }
         Settled own = nodes.books(node).own();
         return own.counts(sale.lock.id()) ? own.paidMicros(sale.lock.id()) : 0;
     }
 
-    /** Those whose locks ledgers still hold. */
+    /** Those for which ledgers are still read. */
     Collection<Sale> open() {
         return open;
     }

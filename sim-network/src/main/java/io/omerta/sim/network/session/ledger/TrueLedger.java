@@ -3,6 +3,7 @@ package io.omerta.sim.network.session.ledger;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The balances that follow from the published statements by plain double entry, without the waiting rules of a node's ledger. */
 public final class TrueLedger {
@@ -28,6 +30,13 @@ public final class TrueLedger {
 
     private record Entry(MoneyLock lock, Publication published, Map<Claim, Publication> claims) {}
 
+    /** Two locks of an account that follow the same one, by when honest nodes first had each. */
+    record DoubleSpend(PeerId account, long firstNanos, long secondNanos) {}
+
+    private record Place(PeerId account, @Nullable Hash before) {}
+
+    private final Map<Place, Long> firstLockNanos = new LinkedHashMap<>();
+    private final Map<Place, DoubleSpend> doubleSpends = new LinkedHashMap<>();
     private final AuditedNodes nodes;
     private final MoneyTerms terms;
     private final StatementReader reader;
@@ -75,6 +84,11 @@ public final class TrueLedger {
 
     private Entry enter(MoneyLock lock, long nowNanos) {
         lastLocks.put(lock.account(), lock);
+        Place place = new Place(lock.account(), lock.before());
+        Long firstNanos = firstLockNanos.putIfAbsent(place, nowNanos);
+        if (firstNanos != null) {
+            doubleSpends.putIfAbsent(place, new DoubleSpend(lock.account(), firstNanos, nowNanos));
+        }
         parties(lock).forEach(party -> {
             active.set(party);
             shortestGraceDays.merge(party, lock.graceSeconds() / MoneyTerms.DAY, Math::min);
@@ -97,6 +111,36 @@ public final class TrueLedger {
     /** The shortest grace period of the locks that name a node. A consumer may give less than the terms allow. */
     long shortestGraceDays(int node) {
         return shortestGraceDays.getOrDefault(node, 0L);
+    }
+
+    /** In the order in which they became known. */
+    Collection<DoubleSpend> doubleSpends() {
+        return doubleSpends.values();
+    }
+
+    /** By how much the balances, open locks and deposits of a ledger exceed the money supply. Only the first are the ledger's own sums. */
+    long excessMicros(int node, long nowNanos) {
+        Settled own = nodes.books(node).own();
+        long soon = nodes.clockSeconds(nowNanos + Connectivity.PERIOD_NANOS);
+        long excess = active.stream()
+                .mapToObj(nodes::peer)
+                .mapToLong(account ->
+                        own.freeMicros(account) - terms.grantsMicros().getOrDefault(account, 0L))
+                .sum();
+        for (Entry entry : entries.values()) {
+            MoneyLock lock = entry.lock;
+            if (own.counts(lock.id())) {
+                boolean isOpen = soon <= lock.deadlineSeconds()
+                        && entry.claims.keySet().stream().noneMatch(Claim::isLast);
+                long claimed = entry.claims.keySet().stream()
+                        .mapToLong(claim -> claim.worthMicros(lock.amountMicros()))
+                        .max()
+                        .orElse(0);
+                excess += (isOpen ? lock.amountMicros() - claimed : 0)
+                        + (lock.holdsStamp(soon) ? terms.stampMicros() : 0);
+            }
+        }
+        return Math.max(0, excess);
     }
 
     /** The newest lock of each account. */
@@ -187,6 +231,7 @@ public final class TrueLedger {
             return false;
         }
         entries.remove(id);
+        firstLockNanos.remove(new Place(lock.account(), lock.before()));
         pay(foldedMicros, lock, paid);
         BitSet named = new BitSet();
         parties(lock).forEach(named::set);

@@ -90,6 +90,23 @@ public enum Behaviour implements Conduct {
         return needs;
     }
 
+    @API(status = API.Status.INTERNAL)
+    public Occasion occasion() {
+        return switch (this) {
+            case SILENT_WITNESS, REFUSING_WITNESS, APPROVING_WITNESS, TWO_FACED_WITNESS -> Occasion.WITNESS;
+            case RECKLESS_CONSUMER, TWO_HEADED_CONSUMER -> Occasion.LOCK;
+            case FORKING_CONSUMER -> Occasion.SECOND_LOCK;
+            case IDLE_PROVIDER -> Occasion.SALE;
+            case UNACKNOWLEDGING_PROVIDER,
+                    VANISHING_CONSUMER,
+                    UNPAYING_CONSUMER,
+                    CHAIN_WRITING_PEER,
+                    TWICE_LOCKING_CONSUMER,
+                    SLANDERING_PEER -> Occasion.REPORTED;
+            case AS_WRITTEN, REPLAYING_PEER, TACITURN_PEER, SILENT_PEER -> Occasion.NONE;
+        };
+    }
+
     /** Those that mean something where money is that of version 2. */
     private static final Set<Behaviour> OF_MONEY = Collections.unmodifiableSet(EnumSet.of(
             REPLAYING_PEER,

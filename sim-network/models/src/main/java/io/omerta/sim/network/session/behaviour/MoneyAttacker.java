@@ -6,7 +6,6 @@ import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.peer.MoneyFrames;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.session.NativeLibrary;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -18,7 +17,6 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.function.ToIntFunction;
 
 /**
  * A peer that takes part in sessions like everybody, and tells its neighbours statements of money besides that no honest one
@@ -51,7 +49,7 @@ final class MoneyAttacker implements Machine {
     private final Machine peer;
     private final List<Struct> heard;
     private final Plot plot;
-    private final ToIntFunction<PeerId> addresses;
+    private final NodeParts parts;
     private final TreeSet<Integer> neighbours = new TreeSet<>();
 
     /** Whom it tells as long as nobody has greeted it. */
@@ -61,8 +59,8 @@ final class MoneyAttacker implements Machine {
     private int seen;
     private long plans;
 
-    private MoneyAttacker(Machine peer, List<Struct> heard, Plot plot, ToIntFunction<PeerId> addresses) {
-        this.addresses = addresses;
+    private MoneyAttacker(Machine peer, List<Struct> heard, Plot plot, NodeParts parts) {
+        this.parts = parts;
         this.peer = peer;
         this.heard = heard;
         this.plot = plot;
@@ -77,7 +75,7 @@ final class MoneyAttacker implements Machine {
                         parts.observed(MoneyAttacker::withoutWitnesses),
                         heard,
                         plot.apply(new WrittenStatements(parts)),
-                        parts::address);
+                        parts);
     }
 
     private static NativeLibrary withoutWitnesses(NativeLibrary honest) {
@@ -114,7 +112,7 @@ final class MoneyAttacker implements Machine {
                 neighbours.add(message.from());
             } else if (input instanceof Input.Command command
                     && PeerCommand.of(command) instanceof PeerCommand.NeighbourJoined neighbour) {
-                joined.add(addresses.applyAsInt(neighbour.peer()));
+                joined.add(parts.address(neighbour.peer()));
             }
             peer.on(nowNanos, input, ofPeer);
         }
@@ -140,6 +138,7 @@ final class MoneyAttacker implements Machine {
     }
 
     private void tell(Telling telling, long nowNanos, Effects effects) {
+        parts.deviated();
         byte[] message = MoneyFrames.telling(TimeUnit.NANOSECONDS.toMillis(nowNanos), telling.statements());
         (neighbours.isEmpty() ? joined : neighbours)
                 .stream()

@@ -22,7 +22,11 @@ final class Muted implements Machine {
     static Muted of(NodeParts parts, Predicate<Mail> unsent) {
         return new Muted(parts.honest(), payload -> {
             Mail envelope = parts.mail(payload);
-            return envelope != null && unsent.test(envelope);
+            boolean isWithheld = envelope != null && unsent.test(envelope);
+            if (isWithheld) {
+                parts.deviated();
+            }
+            return isWithheld;
         });
     }
 

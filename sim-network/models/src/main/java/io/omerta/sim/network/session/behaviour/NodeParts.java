@@ -78,6 +78,9 @@ public interface NodeParts {
     /** The message that carries an envelope. */
     byte[] payload(byte[] envelope);
 
+    /** Reports that the node has just sent or withheld something against the protocol. */
+    default void deviated() {}
+
     /** The machine of an honest node. */
     default Machine honest() {
         return observed(UnaryOperator.identity());

@@ -25,7 +25,13 @@ final class Unpaying implements Machine {
 
     @Override
     public void on(long nowNanos, Input input, Effects effects) {
-        honest.on(nowNanos, input, new FilteredEffects(effects, (to, payload) -> leaves(parts.mail(payload))));
+        honest.on(nowNanos, input, new FilteredEffects(effects, (to, payload) -> {
+            boolean leaves = leaves(parts.mail(payload));
+            if (!leaves) {
+                parts.deviated();
+            }
+            return leaves;
+        }));
     }
 
     private boolean leaves(@Nullable Mail envelope) {

@@ -1,0 +1,43 @@
+package io.omerta.scenarios.run.model;
+
+import io.omerta.sim.network.club.ClubSpec;
+import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.network.workload.MembersSpec;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.workload.WorkloadSpec;
+import java.util.Map;
+
+/** The lines of {@link RunSetup} on the rules of protocol v2 whose defaults decide most about a run. */
+final class MoneyLines {
+    private MoneyLines() {}
+
+    static void add(WorkloadSpec workload, Map<String, String> lines) {
+        if (workload instanceof SessionsSpec sessions && sessions.isMetered()) {
+            MembersSpec members = sessions.metered().members();
+            NodeSelector listed = members.listed();
+            add(
+                    sessions.metered().graceDays(),
+                    isNobody(members.withWitnesses())
+                            ? "off; workload.metered.with_witnesses turns them on"
+                            : "for the locks of " + nodes(members.withWitnesses()),
+                    listed == null ? "all but strangers and faulty nodes" : nodes(listed),
+                    lines);
+        } else if (workload instanceof ClubSpec club) {
+            add(club.graceDays(), "off", club.hasMemberList() ? "signed by the first founder" : "none", lines);
+        }
+    }
+
+    private static void add(int graceDays, String witnesses, String listed, Map<String, String> lines) {
+        lines.put("Grace period", graceDays == 0 ? "none" : graceDays + " d");
+        lines.put("Witnesses", graceDays == 0 ? "for all locks, as there is no grace period" : witnesses);
+        lines.put("Member list", listed);
+    }
+
+    private static boolean isNobody(NodeSelector selector) {
+        return selector instanceof NodeSelector.Fraction part && part.fraction() == 0;
+    }
+
+    private static String nodes(NodeSelector selector) {
+        return isNobody(selector) ? "none" : selector instanceof NodeSelector.All ? "all nodes" : "selected nodes";
+    }
+}

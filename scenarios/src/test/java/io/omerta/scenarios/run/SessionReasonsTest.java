@@ -1,0 +1,125 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.money.Decline;
+import io.omerta.scenarios.run.model.RunSetup;
+import io.omerta.scenarios.run.verdict.IdleAttackers;
+import io.omerta.sim.record.Outcome;
+import io.omerta.sim.study.Notice;
+import io.omerta.sim.study.Records;
+import io.omerta.sim.study.TimelinePanel;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A run says why rentals failed, which attackers never acted, and what was sent. */
+class SessionReasonsTest {
+    private static final String RENTAL =
+            """
+            schema_version: 2
+            replications: 1
+            duration: 12 min
+            network: {preset: omerta, nodes: 3, loss: off}
+            workload:
+              type: sessions
+              session_duration: 1 min
+              locks: [{at: 3 min, consumer: node_0, provider: node_1, amount: 5 cr}]
+            """;
+
+    private static RunOutcome run(String... overrides) {
+        return Runs.run(Runs.scenario(RENTAL, overrides));
+    }
+
+    static List<String> reasons(RunOutcome run) {
+        Records table = run.data().findings().get("").get(0).records().get(0);
+        int column = table.columns().indexOf("reason");
+        return Stream.of(table.rows())
+                .map(row -> table.text(column, row[column]).orElseThrow())
+                .toList();
+    }
+
+    private static List<String> idle(RunOutcome run) {
+        return run.result().warnings().stream().filter(Notice::saysNeverActed).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "seed=2 | ''",
+                "workload.balance=1 cr | the account cannot spend so much",
+                "faults=[{type: crash, at: 1 min, nodes: [node_1]}] | the provider is offline",
+                "faults=[{type: partition, at: 1 min, groups: [[node_1], others]}] | a network fault separates consumer and provider",
+                "faults=[{type: clock, at: 0 s, nodes: [node_0], offset: 5 min}] | the clock of node_0 is 300 s fast"
+            })
+    void theSessionsTableHasTheCauseOfAFailure(String change, String reason) {
+        assertEquals(List.of(reason), reasons(run(change)));
+    }
+
+    @Test
+    void aRefusalHasTheProvidersReason() {
+        RunOutcome run = run(
+                "faults=[{type: crash, at: 6 min, duration: 1 min, nodes: [node_0], lose_durable_state: true}]",
+                "workload.locks+={at: 420.001 s, consumer: node_0, provider: node_1, amount: 5 cr}");
+
+        assertEquals(List.of("", Decline.CONFLICT.text()), reasons(run));
+    }
+
+    @Test
+    void witnessesThatNoLockNamesAreWarnedOfWithTheKeyToSet() {
+        RunOutcome off = EndOfRunVerdictsIT.run("absent-witnesses");
+        RunOutcome on = EndOfRunVerdictsIT.run("absent-witnesses", "workload.metered.with_witnesses=all");
+
+        assertTrue(idle(off).get(0).matches(".*silent-witness never acted: .*workload.metered.with_witnesses.*"));
+        assertEquals("14 d", RunSetup.lines(off.result()).get("Grace period"));
+        assertTrue(RunSetup.lines(off.result()).get("Witnesses").startsWith("off"));
+        assertEquals(List.of(), idle(on));
+        assertEquals(1, Runs.metrics(on).get("sessions.served"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"idle-provider, node_1", "reckless-consumer, node_0", "twice-locking-consumer, node_0"})
+    void aBehaviourActsOnlyInItsRole(String behaviour, String party) {
+        String faulty = "workload.faulty=[{behaviour: " + behaviour + ", nodes: [";
+
+        assertEquals(List.of(), idle(run(faulty + party + "]}]")));
+        assertEquals(1, idle(run(faulty + "node_2]}]")).size());
+    }
+
+    @Test
+    void eachDeviationMustMeetAMessage() {
+        List<String> idle = idle(
+                run(
+                        "agents={members: [{name: mute, nodes: [node_1], decides: {type: honest}, departures: [{type: withhold, messages: [OFFER]}, {type: withhold, messages: [LOCK_SIGNED]}]}]}"));
+
+        assertEquals(1, idle.size(), idle::toString);
+        assertTrue(idle.get(0).contains("agents.members[0].departures[1] never acted"));
+    }
+
+    @Test
+    void anAttackWhoseAttackerNeverActedIsNotResisted() {
+        String faulty = "workload.faulty=[{behaviour: idle-provider, nodes: [node_2]}]";
+        RunOutcome attack = run(
+                faulty,
+                "attack={id: X1, attacker: a provider, idea: It has no VM., defence: Probes., happened: [{metric: sessions.begun, over: every, at_least: 1}], resisted: [{property: fair-pay}]}");
+
+        assertEquals(Outcome.INCONCLUSIVE, attack.attacks().get(0).outcome());
+        assertEquals(Outcome.INCONCLUSIVE, Runs.verdict(attack, "attack.acted").outcome());
+        assertTrue(IdleAttackers.in(run(faulty).result()).isPresent());
+    }
+
+    @Test
+    void theTrafficChartsShowTheKindsOfFrames() {
+        List<List<String>> series = run().data().findings().get("").get(0).panels().stream()
+                .filter(panel -> panel.id().matches("traffic|bandwidth"))
+                .map(panel -> ((TimelinePanel) panel).series())
+                .toList();
+
+        assertEquals(Collections.nCopies(2, List.of("session", "greeting", "statements", "link")), series);
+    }
+}
