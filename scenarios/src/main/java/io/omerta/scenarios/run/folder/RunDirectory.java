@@ -6,6 +6,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Suite;
+import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.policy.RecordedDecision;
@@ -89,6 +90,9 @@ public final class RunDirectory {
      * @return null if there is none that is complete
      */
     public static @Nullable Path find(Path out, Scenario scenario, String label) {
+        if (ProgramSpec.mayReadUnlistedFiles(scenario)) {
+            return null;
+        }
         String name = name(seed(scenario), identity(scenario) + label);
         Path place = out.resolve(scenario.name()).resolve(name);
         return Files.isRegularFile(place.resolve("index.html")) && isOf(place, scenario) ? place : null;
