@@ -75,7 +75,7 @@ final class ClubModel implements ReplicationModel {
                 if (node < plan.size()) {
                     plan.members().forEach(other -> connect(node, other, false));
                     if (durableStateLost) {
-                        club.member(node).restoreKeys();
+                        club.member(node).restoreKeys(club.nowNanos());
                     }
                 }
             }
@@ -171,7 +171,7 @@ final class ClubModel implements ReplicationModel {
             }
             case RESTORES_KEYS -> {
                 switchOff(member.node);
-                member.restoreKeys();
+                member.restoreKeys(club.nowNanos());
                 member.inviter = event.other();
             }
         }

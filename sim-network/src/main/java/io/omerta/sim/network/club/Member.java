@@ -23,8 +23,7 @@ final class Member {
     /** Whose invite it has used last; -1 for none. */
     int inviter = -1;
 
-    /** The chain that the journal continues; null if only the keys are left. */
-    @Nullable
+    /** The chain that the journal continues. */
     Chain chain;
 
     List<byte[]> journal = new ArrayList<>();
@@ -52,7 +51,11 @@ final class Member {
         this.identity = identity;
         this.vm = vm;
         this.isPatient = isPatient;
-        this.chain = Chain.begin(SessionWorkload.clockMillis(0), identity.signer(), identity.hasher());
+        this.chain = newChain(0);
+    }
+
+    private Chain newChain(long nowNanos) {
+        return Chain.begin(SessionWorkload.clockMillis(nowNanos), identity.signer(), identity.hasher());
     }
 
     void backUp() {
@@ -66,9 +69,9 @@ final class Member {
         peer = null;
     }
 
-    void restoreKeys() {
+    void restoreKeys(long nowNanos) {
         backup = List.of();
-        chain = null;
+        chain = newChain(nowNanos);
         restoreBackup();
     }
 }
